@@ -68,11 +68,12 @@ $(VENV)/.ready: FORCE
 FORCE:
 endif
 
-$(VENV)/.ready: envs/requirements.lock envs/requirements-dev.lock $(VENV)/bin/python | $(VENV)/bin/outagefl
+$(VENV)/.ready: envs/requirements.lock envs/requirements-dev.lock envs/add_library.py $(VENV)/bin/python | $(VENV)/bin/outagefl
 	@echo 'Installing PyTorch, Snakemake and what they need into $(VENV): two to five minutes, 7 GB of disk.'
 	@rm -f $@
 	@$(RUN) pip $(INSTALL) envs/requirements-pip.lock
 	@PYTHONPATH=workflow $(VENV)/bin/python envs/install.py envs/requirements.lock envs/requirements-dev.lock --build $(BUILD)
+	@$(VENV)/bin/python envs/add_library.py
 	@$(VENV)/bin/python envs/precompile.py
 	@touch $@
 

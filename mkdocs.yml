@@ -3,35 +3,43 @@ site_name: outagefl
 site_description: Reruns federated-learning papers about unreliable clients and links
 docs_dir: site/pages # links to the repository's folders
 exclude_docs: __pycache__/
-not_in_nav: /examples/
-site_dir: site/html
-use_directory_urls: false # so that pages open from a folder, too
-
-nav:
-  - Start: [README.md, docs/tutorials/first_run.md]
-  - Reproduce a paper:
-      - docs/how_to/running.md
-      - docs/reference/results.md
-      - docs/how_to/gpu.md
-      - docs/how_to/cluster.md
-      - docs/how_to/share.md
-  - Compare your own method:
+not_in_nav:
+  - Start: [README.md, docs/tutorials/first_run.md, docs/reference/glossary.md]
+  - Results:
+      - docs/results/README.md
+      - SFG: docs/results/sfg.md
+      - DFL-AA: docs/results/dflaa.md
+      - FedSWE: docs/results/fedswe.md
+      - docs/results/benchmark.md
+      - The recorded report: docs/evidence/report.html
+      - docs/explanation/verdicts.md
+      - docs/results/check.md
+      - benchmarks/readings.md
+  - Your method:
       - docs/how_to/python.md
       - docs/tutorials/own_rule.md
       - docs/how_to/add_a_row.md
       - docs/how_to/add_a_study.md
       - docs/how_to/tuning.md
+      - docs/how_to/own_local_training.md
+      - docs/how_to/own_gossip.md
       - docs/how_to/paper.md
+  - Your fleet:
+      - docs/how_to/rank.md
+      - docs/how_to/own_traces.md
+      - docs/how_to/fleets.md
+  - Your data and models:
       - docs/how_to/own_data.md
       - docs/how_to/own_images.md
       - docs/how_to/own_networks.md
       - docs/how_to/own_task.md
-      - docs/how_to/own_local_training.md
-      - docs/how_to/own_gossip.md
-  - Choose a rule for your fleet:
-      - docs/how_to/rank.md
-      - docs/how_to/own_traces.md
-      - docs/how_to/fleets.md
+  - Large runs:
+      - docs/how_to/running.md
+      - docs/reference/results.md
+      - docs/how_to/gpu.md
+      - docs/how_to/cluster.md
+      - docs/explanation/caching.md
+      - docs/how_to/share.md
   - Reference:
       - docs/reference/commands.md
       - docs/reference/options.md
@@ -41,27 +49,15 @@ nav:
       - docs/reference/outputs.md
       - docs/reference/data.md
       - docs/reference/limits.md
-      - docs/reference/glossary.md
       - config/README.md
-  - Explanation:
-      - The recorded report: docs/evidence/report.html
-      - docs/evidence/README.md
-      - docs/evidence/benchmark.md
-      - docs/evidence/design.md
-      - docs/explanation/sfg.md
-      - docs/explanation/dflaa.md
-      - docs/explanation/fedswe.md
-      - docs/explanation/verdicts.md
-      - docs/explanation/caching.md
-  - Maintenance:
       - docs/how_to/upgrading.md
       - CHANGELOG.md
+  - Development:
       - CONTRIBUTING.md
       - docs/contributing/architecture.md
       - docs/contributing/training.md
       - benchmarks/README.md
-      - benchmarks/readings.md
-  - Library: [study.md, data.md, simulation.md, execution.md, analysis.md, rank.md, interactive.md, commands.md]
+      - Library: [study.md, data.md, simulation.md, execution.md, analysis.md, rank.md, interactive.md, commands.md]
 
 theme:
   name: material

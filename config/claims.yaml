@@ -40,7 +40,7 @@ sfg:
     finding: {check: aggregation_bound, statement: No rule whose own weight is at least each neighbour's}
     published: null
     unit: error / bound
-    note: proven in the paper's model (docs/explanation/sfg.md), so a computation can only reveal mistakes in the code
+    note: proven in the paper's model (docs/results/sfg.md), so a computation can only reveal mistakes in the code
   S2-growth:
     source: article, theory
     text: As the outage grows, that bound grows without limit
@@ -48,7 +48,7 @@ sfg:
     finding: {check: aggregation_bound, statement: The error grows without limit with the outage}
     published: null
     unit: error a round
-    note: proven in the paper's model (docs/explanation/sfg.md), for every such rule of the study
+    note: proven in the paper's model (docs/results/sfg.md), for every such rule of the study
   S2-fresh:
     source: article, title
     text: A stale client cannot invent a fresh neighbour
@@ -56,7 +56,7 @@ sfg:
     finding: {check: aggregation_bound, statement: A fresh neighbour cannot be invented}
     published: null
     unit: error / bound
-    note: proven in the paper's model (docs/explanation/sfg.md)
+    note: proven in the paper's model (docs/results/sfg.md)
   # --- The paper's results. Its numbers are means over 24 settings (`pooled`), so a part is held against its own cells of Table 12.
   S3:
     source: Table 3
@@ -499,7 +499,7 @@ fedswe:
   # never reaches the target counts as never. The targets belong to the paper's networks and images.
   # The authors call the slowdowns of Table 7 slight, so a larger one speaks against them. The table is sampled every 20
   # rounds, so its numbers are uncertain by about a quarter. The claims count only these rounds: with k = 0 the accuracy follows
-  # the sine dynamics, and evaluations in the middle of a period would favour it (docs/explanation/fedswe.md).
+  # the sine dynamics, and evaluations in the middle of a period would favour it (docs/results/fedswe.md).
   F7-svhn-early: &slower
     source: Table 7 and text of appendix H.3
     quote: FedSWE slightly lags behind FedAvg over active clients

@@ -1,4 +1,4 @@
-"""Fill the tables of results in the README and in docs/evidence/README.md from the files of the recorded evidence.
+"""Fill the tables of results in the README and in docs/results/README.md from the files of the recorded evidence.
 
 A table stands between ``<!-- table: KIND ARGUMENT … -->`` and ``<!-- end -->``. A study's name may begin with a
 folder of docs/evidence, as in ``full_cpu/fedswe``. The tables ``coverage``, ``claims`` and ``scores`` can join
@@ -7,63 +7,79 @@ several folders, as in ``full_cpu/fedswe+fedswe``. ``make evidence`` calls this 
 
 import math
 import re
-from collections import Counter
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pandas as pd
 
 from outagefl import packaged
-from outagefl.analysis.claims.outcomes import FAILS, HOLDS, SMALLER, UNDECIDED, outcome
+from outagefl.analysis.claims.outcomes import NOT_TESTED, outcome
 from outagefl.analysis.claims.stored import read_claims
-from outagefl.analysis.claims.verdicts import FINDING, ClaimResult, from_table
+from outagefl.analysis.claims.verdicts import ClaimResult, from_table
+from outagefl.analysis.measurements.fidelity import FullExperiment
 from outagefl.analysis.measurements.numbers import DASH
 from outagefl.analysis.report.shipped import CLAIMS, SHIPPED, shipped_folders
 from outagefl.analysis.report.summary.papers import claims_of_scales
 from outagefl.analysis.tables.standard.claims import sort_claims
-from outagefl.analysis.tables.standard.contents import COMPLETE, CONTENTS, NOT_TRAINED, PARTIAL, Entry, read_contents
+from outagefl.analysis.tables.standard.contents import NOT_TRAINED
 from outagefl.analysis.tables.standard.leaderboard import first_groups, for_readers, read_leaderboard
 from outagefl.analysis.wording.claims import format_level, format_number, unit
 from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.analysis.wording.papers import place_of
 from outagefl.errors import require_known
+from outagefl.study.config import read_claims as read_declared_claims
 from outagefl.study.config import read_study, read_yaml
 from outagefl.study.display import label
-from outagefl.study.formats.result import NamedResult
+from outagefl.study.formats.claim import PROTOCOL, Claim
 from outagefl.study.styles import styles_of, use_styles
 
-PAGES = (packaged.ROOT / "README.md", SHIPPED / "README.md", SHIPPED / "benchmark.md")
+RESULTS = packaged.ROOT / "docs/results"
+PAGES = (packaged.ROOT / "README.md", *(RESULTS / f"{name}.md" for name in ("sfg", "dflaa", "fedswe", "benchmark")))
 PLACE = re.compile(r"(<!-- table: ([^\n]+) -->\n).*?(<!-- end -->)", re.DOTALL)
 
 Rows = Iterator[list[str]]
 
 
 def coverage(*studies: str) -> Rows:
-    """How many of each study's results and claims the recorded runs have tested. Checks of theory do not count."""
-    yield ["source", "complete tables and figures", "in part", "claims tested", "hold", "do not hold", "undecided"]
+    """Each headline claim with its outcome, and a dot for each of its settings, which is filled if it was run."""
+    yield ["headline claim", "outcome", "settings, by data set"]
     for name in sorted(studies, key=lambda each: place_of(_locate_all(each)[0][1])):
-        states = Counter(each.state for each in _papers_results(name) if each.cells)
-        own = _claims(name)
-        by_runs = [each for each in own if each.says != FINDING]
-        tested = []
-        for group in ((HOLDS, SMALLER), (FAILS,), (UNDECIDED,)):
-            tested.append([each for each in by_runs if outcome(each) in group])
-        results = [f"{states[COMPLETE]} of {states.total()}", str(states[PARTIAL])]
-        share = f"{sum(map(len, tested))} of {len(by_runs)}"
-        yield [own[0].paper.partition(":")[0], *results, share, *map(_count, tested)]
+        results = [each for each in _claims(name) if each.headline]
+        yield [f"**{results[0].paper.partition(':')[0]}**", "", ""]
+        for each in results:
+            dots = [f"{label(kind)}\N{NO-BREAK SPACE}{_dots(own)}" for kind, own in settings_of(each, name).items()]
+            yield [each.headline, outcome(each), ", ".join(dots)]
 
 
-def _count(results: list[ClaimResult]) -> str:
-    """Count claims, and say how many of them have a limit that the heading of their column hides."""
-    limits = {
-        "in part of their settings": sum(each.is_partial for each in results),
-        "with a smaller effect": sum(outcome(each) == SMALLER for each in results),
-    }
-    remarks = []
-    for limit, count in limits.items():
-        if count:
-            remarks.append(f"all {limit}" if count == len(results) else f"{count} of them {limit}")
-    return f"{len(results)} ({', '.join(remarks)})" if remarks else str(len(results))
+def _dots(settings: list[bool]) -> str:
+    return "●" * settings.count(True) + "○" * settings.count(False)
+
+
+def settings_of(result: ClaimResult, names: str) -> dict[str, list[bool]]:
+    """Return, by data set, whether each setting of a claim is among those on which it was tested."""
+    study = read_study(packaged.CONFIG / "studies" / f"{result.study}.yaml")
+    claim = Claim(**read_declared_claims(packaged.CONFIG / "claims.yaml")[result.study][result.id])
+    protocols = study.get("protocols", [])
+    members = FullExperiment(result.study, claim.experiment, study).members
+    compared = [each for each in members if claim.compares(each.factors, each.method)]
+    deciding = [each for each in compared if each.factors.get(PROTOCOL) in protocols] or compared
+    settings = {tuple(each.factors.items()): each.spec["dataset"]["kind"] for each in deciding}
+    tested = _tested_levels(result, claim, names)
+    by_dataset: dict[str, list[bool]] = {}
+    for levels, dataset in settings.items():
+        by_dataset.setdefault(dataset, []).append(any(each <= set(levels) for each in tested))
+    return by_dataset
+
+
+def _tested_levels(result: ClaimResult, claim: Claim, names: str) -> list[set[tuple[str, str]]]:
+    """Return the factors and levels of each setting that has all of a claim's methods, at the scale that judges it."""
+    if outcome(result) == NOT_TESTED:
+        return []
+    folders = {read_yaml(folder / "config.yaml")["scale"]: folder for folder, _ in _locate_all(names)}
+    runs = pd.read_csv(folders[result.scale] / "scores.csv", keep_default_na=False)
+    runs = runs[(runs["study"] == result.study) & (runs["experiment"] == claim.experiment)]
+    complete = [str(setting) for setting, own in runs.groupby("setting") if set(claim.methods) <= set(own["method"])]
+    return [set(re.findall(r"(\S+)=(\S+)", setting)) for setting in complete]
 
 
 def result(study: str, name: str, *headings: str) -> Rows:
@@ -152,18 +168,6 @@ def _locate(name: str) -> tuple[Path, str]:
 
 def _locate_all(names: str) -> list[tuple[Path, str]]:
     return [_locate(name) for name in names.split("+")]
-
-
-def _papers_results(names: str) -> list[Entry]:
-    """Return a study's results without those of our audits, each from the folder that fills most of it."""
-    places = _locate_all(names)
-    settings = read_study(packaged.CONFIG / "studies" / f"{places[0][1]}.yaml")
-    entries = []
-    for folder, study in places:
-        entries += [each for each in read_contents(folder / CONTENTS) if each.study == study]
-    entries.sort(key=lambda each: each.trained)
-    own = {each.name: each for each in entries}.values()  # the last entry of a name is the fullest
-    return [each for each in own if not NamedResult.model_validate(settings["results"][each.name]).is_audit(settings)]
 
 
 def _claims(names: str) -> list[ClaimResult]:

@@ -43,7 +43,7 @@ Its files are then in `results/paper/dflaa/`: `table_6.csv`, `.html` and `.tex`,
 The costs are those of `outagefl estimate` with the same flags. GPU-hours are modelled for one H200, and no real GPU has
 confirmed them. CPU-hours come from times measured on an AMD EPYC, or for SFG's network scaled to it from an Intel Xeon.
 SFG's costs include STUNner's cells. Results share runs, so several together cost less
-than their sum. The last column says how far [the recorded runs](../evidence/README.md) fill a result,
+than their sum. The last column says how far [the recorded runs](../results/README.md) fill a result,
 at the scale that fills most of it.
 `outagefl report recorded` writes these tables and figures without training.
 """

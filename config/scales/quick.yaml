@@ -60,7 +60,7 @@ studies:
     methods:
       fedswe_km: {rule: {kind: fedswe, k: 10, innovation_clip: 0.5}}      # k = m, the number of clients
       # The paper gives no learning rate for gFedAvg. On small networks, amplifying the progress of 100 rounds tenfold leaves
-      # it near chance level (docs/explanation/fedswe.md). So it gets a short period, and a rate that cancels the amplification.
+      # it near chance level (docs/results/fedswe.md). So it gets a short period, and a rate that cancels the amplification.
       gfedavg: {rule: {kind: gfedavg, period: 2, amplification: 10}, server_learning_rate: 0.1}
     seeds: 3
     looks: []

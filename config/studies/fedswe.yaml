@@ -9,7 +9,7 @@ paper:
   url: https://arxiv.org/abs/2609.04763
 idea: Clients scale their updates by the rounds they missed, so the server does not favour those often online.
 engine: server
-# Table 7 fits the released code and not the text, so only runs that follow the code decide claims (docs/explanation/fedswe.md).
+# Table 7 fits the released code and not the text, so only runs that follow the code decide claims (docs/results/fedswe.md).
 protocols: [released]
 
 setting:
@@ -100,7 +100,7 @@ named:
     cnn_emnist: {kind: cnn, channels: [16, 32], hidden: [128]}
 
 # Initial learning rates are from Table 6, and that of fedvarp from Table 7 of the NeurIPS version. Neither has gfedavg or names
-# the k of FedSWE. These two rates are chosen as in Appendix H.1: from its grids, after 500 rounds. docs/explanation/fedswe.md
+# the k of FedSWE. These two rates are chosen as in Appendix H.1: from its grids, after 500 rounds. docs/results/fedswe.md
 # gives the reasons for the candidates.
 # The released code clips the averaged update for k = 0, and has no other k. Clipping it for every k is our choice.
 use_choices: false            # scale paper turns this on; the other scales keep the rates of the setting
@@ -250,7 +250,7 @@ experiments:
       target: 40              # %, of Figures 9 and 12
       figures: [accuracy_by_level, rounds_by_level, consensus_over_time]
   # The learning rate is constant, so these runs are exactly the beginning of those of interpolation. They are also evaluated
-  # in the middle of each window, and with both models that the paper may have measured (docs/explanation/fedswe.md).
+  # in the middle of each window, and with both models that the paper may have measured (docs/results/fedswe.md).
   cyclic_start:
     title: The first 1,000 rounds of cyclic participation
     audit: true
@@ -268,7 +268,7 @@ experiments:
     methods: [fedswe]
     analysis: {tail: 100, baseline: fedswe, figures: [], published: null}
     skip: true                # but for the scales that ask for it
-  # gFedAvg collapses (docs/explanation/fedswe.md). Scale paper trains one cell that shows it, and the others on request.
+  # gFedAvg collapses (docs/results/fedswe.md). Scale paper trains one cell that shows it, and the others on request.
   gfedavg:
     title: gFedAvg in one setting of Table 2
     shows_collapse_in: [dynamics, periodic]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../study.schema.json
 # SFG: Self-inclusive Freshness-weighted Gossip under client outages (synchronous, decentralized).
 # These are the numbers of the paper, arXiv:2610.28545 (Section 6.1 and Appendix D). A smaller scale replaces some of them.
-# docs/explanation/sfg.md gives our reading of each point that the paper leaves open.
+# docs/results/sfg.md gives our reading of each point that the paper leaves open.
 title: "SFG: self-inclusive freshness-weighted gossip under client outages"
 paper:
   title: "Discount Yourself: Self-inclusive Freshness-weighted Gossip for Decentralised Learning under Client Outages"
@@ -99,7 +99,7 @@ named:
     smartphone_flash: {<<: *follow, trace: flash_matrix, start_slot: 48}
     flash_events: {<<: *follow, trace: flash_events, start_slot: 48}
     smartphone_synthetic: {kind: smartphone, drop_never_online: true}   # fitted to the statistics of FLASH
-    # Outages correlated with the graph (our choice, docs/explanation/sfg.md). regional: whole communities go off, each client as often as
+    # Outages correlated with the graph (our choice, docs/results/sfg.md). regional: whole communities go off, each client as often as
     # under markov. coupled_flash: the phones of smartphone_flash, with phones of similar habits as neighbours.
     regional: {kind: regional, mean_on: 8, mean_off: 16, correlation: 0.5, communities: five}
     coupled_flash: {kind: coupled, of: smartphone_flash, coupling: 1, communities: five}
@@ -205,7 +205,7 @@ methods:
   reset: {rule: {kind: self_only, gamma: 0}}
   # Our own variants, which also discount by gamma within the margin.
   sfg_online: {rule: {kind: sfg_online, gamma: 0.5}}
-  # The margin with the best mean score over validation seeds, chosen once for each setting (docs/explanation/sfg.md). No experiment has
+  # The margin with the best mean score over validation seeds, chosen once for each setting (docs/results/sfg.md). No experiment has
   # these seeds. Margins and seeds are our choice. A margin of 0 keeps only the freshest models.
   sfg_validated: {rule: {kind: sfg_cut, gamma: 0.5, margin: {kind: best_mean, candidates: [0, 1, 2, 3, 5, 8], seeds: [1000, 1001, 1002], tail: 0.1}}}
   always_on: {rule: {kind: dfedavg}, availability: always}
@@ -576,7 +576,7 @@ experiments:
     audit: true
     factors: {returning: [trains_and_mixes, only_mixes, only_trains]}
     methods: *some
-  # How much depends on the order of a round (docs/explanation/sfg.md).
+  # How much depends on the order of a round (docs/results/sfg.md).
   order_of_a_round:
     title: Whether a round begins with mixing or with training
     audit: true
@@ -592,7 +592,7 @@ experiments:
     methods: [local, dfedavg, sfg, sfg_cut, sfg_online, sfg_validated]
     analysis: {figures: [accuracy_over_time, paired_differences, self_weight], tables: [chosen_values]}
 
-# What needs no training: the paper's theory, and the toy of an article about it (docs/explanation/sfg.md).
+# What needs no training: the paper's theory, and the toy of an article about it (docs/results/sfg.md).
 theory:
   # Tables 6 and 9 follow from graph and outages alone. A trace is read only at a scale that also trains on it.
   stale_models: &replay

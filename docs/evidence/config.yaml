@@ -6,8 +6,8 @@ checkpoint_minutes: 10
 describe: []
 device: auto
 local:
-  cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
   emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
+  cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
   cifar100: sha256:f6fb7af7111d08f831aea99ae5b5f7442cc62b8c11cd338397eb27b0aac0e552
   flash_timers: sha256:a4b0f08431e07174abfc86ce01d07904877880fa069a7deae52ae9b13141ef98
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
@@ -46,6 +46,13 @@ without: []
 study_settings:
   dflaa:
     title: 'DFL-AA: asynchronous decentralised learning over lossy links'
+    paper:
+      title: Asynchronous Decentralized Federated Learning over Lossy Wireless Links
+        via Reception- and Age-Aware Aggregation
+      authors:
+      - Chanuka A. S. Hewa Kaluannakkage
+      - Rajkumar Buyya
+      url: https://arxiv.org/abs/2606.10774v2
     idea: Nodes exchange models without rounds, giving less weight to old models and
       more to those from lossy links.
     caveats: The released Soft-DSGD discards most messages, because it accepts them
@@ -97,7 +104,17 @@ study_settings:
           model: mlp
           clients: 80
         cifar10:
-          dataset: cifar10
+          dataset:
+            kind: cifar10
+            normalisation:
+              mean:
+              - 0.4914
+              - 0.4822
+              - 0.4465
+              std:
+              - 0.2023
+              - 0.1994
+              - 0.201
           model: cnn
           horizon: 4000
           evaluation.every: 80
@@ -114,7 +131,17 @@ study_settings:
             clip_norm: null
             precision: tf32
         cifar10_40:
-          dataset: cifar10
+          dataset:
+            kind: cifar10
+            normalisation:
+              mean:
+              - 0.4914
+              - 0.4822
+              - 0.4465
+              std:
+              - 0.2023
+              - 0.1994
+              - 0.201
           model: cnn
           horizon: 4000
           evaluation.every: 80
@@ -132,7 +159,17 @@ study_settings:
             precision: tf32
           clients: 40
         cifar10_80:
-          dataset: cifar10
+          dataset:
+            kind: cifar10
+            normalisation:
+              mean:
+              - 0.4914
+              - 0.4822
+              - 0.4465
+              std:
+              - 0.2023
+              - 0.1994
+              - 0.201
           model: cnn
           horizon: 4000
           evaluation.every: 80
@@ -150,7 +187,17 @@ study_settings:
             precision: tf32
           clients: 80
         cifar10_resnet:
-          dataset: cifar10
+          dataset:
+            kind: cifar10
+            normalisation:
+              mean:
+              - 0.4914
+              - 0.4822
+              - 0.4465
+              std:
+              - 0.2023
+              - 0.1994
+              - 0.201
           model: resnet18
           horizon: 4000
           evaluation.every: 80
@@ -167,7 +214,8 @@ study_settings:
             clip_norm: null
             precision: tf32
       protocol:
-        paper: {}
+        paper:
+          dataset.normalisation: null
         released:
           rule.over: out_neighbours
           rule.if_lossy: none
@@ -189,24 +237,34 @@ study_settings:
           training.clip_norm: 1
           evaluation.clock: events
         only_out_neighbours:
+          dataset.normalisation: null
           rule.over: out_neighbours
         only_local_if_lossy:
+          dataset.normalisation: null
           rule.if_lossy: none
         only_rates:
+          dataset.normalisation: null
           rule.update_on: aggregation
         only_cycle:
+          dataset.normalisation: null
           topology.cycle: true
           topology.both_ways: false
         only_fill:
+          dataset.normalisation: null
           fill_at: reception
         only_optimiser:
+          dataset.normalisation: null
           training.nesterov: true
           training.clip_norm: 1
         only_evaluation:
+          dataset.normalisation: null
           evaluation.clock: events
+        only_normalisation: {}
         only_parameters:
+          dataset.normalisation: null
           exchange: parameters
         epochs:
+          dataset.normalisation: null
           training.unit: epochs
     named:
       links:
@@ -393,6 +451,8 @@ study_settings:
         label: paper, but fill as released
       only_optimiser:
         label: paper, but optimiser as released
+      only_normalisation:
+        label: paper, but normalisation as released
       only_evaluation:
         label: paper, but evaluation as released
       only_parameters:
@@ -616,6 +676,10 @@ study_settings:
           task:
           - emnist
           - emnist_40
+          - emnist_80
+          - cifar10
+          - cifar10_40
+          - cifar10_80
         methods:
         - dflaa
         - swift
@@ -723,6 +787,7 @@ study_settings:
           - only_cycle
           - only_evaluation
           - only_optimiser
+          - only_normalisation
           - only_parameters
           - released
           links.loss:
@@ -8691,8 +8756,8 @@ study_settings:
           target: 40
         note: The text of the paper does not list its values of k, so these are ours.
 local_names:
-  cifar10: cifar10_batches.tar.xz
   emnist: emnist_bymerge_test.npz
+  cifar10: cifar10_batches.tar.xz
   cifar100: cifar100
   flash_timers: flash_cached_timers.json
   flash_matrix: flash_availability_matrix.npy
@@ -8704,6 +8769,10 @@ only:
 - sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
 - sfg/table_3:cifar10:availability=hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
 - sfg/table_3:cifar100:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg_cut
+- dflaa/figure_6:emnist
+- fedswe/dynamics:method=fedau
+- fedswe/dynamics:method=fedau+fedswe_km
+- fedswe/dynamics
 - dflaa/table_6
 - dflaa/table_3:emnist
 - dflaa/soft_dsgd
@@ -8711,10 +8780,6 @@ only:
 - dflaa/table_5
 - dflaa/ablation:emnist
 - dflaa/ablation_unequal:emnist
-- dflaa/figure_6:emnist
-- fedswe/dynamics:method=fedau
-- fedswe/dynamics:method=fedau+fedswe_km
-- fedswe/dynamics
 left_out:
 - dflaa/loss
 - dflaa/protocols
@@ -8724,6 +8789,7 @@ left_out:
 - dflaa/topology
 - dflaa/tau
 - dflaa/staleness
+- dflaa/nodes
 - dflaa/heterogeneity
 - dflaa/links
 - dflaa/resnet

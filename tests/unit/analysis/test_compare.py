@@ -36,11 +36,11 @@ def test_the_example_of_the_readme_ends_in_its_answer(capsys):
     [example] = re.findall(r"```python\n(.*?)```", readme, re.DOTALL)
     exec(example, {})
     printed = capsys.readouterr().out
-    assert list(rows(readme)) == ["Local", "DFedAvg", "half life"]
+    assert list(rows(readme)) == ["DFedAvg", "half life"]
     for method, numbers in rows(readme).items():
         assert rows(printed)[method] == pytest.approx(numbers, abs=0.5)  # processors round differently
     for text in (readme, printed):
-        assert re.search(r"half life .* better", text)
+        assert re.search(r"half life .*† .* undecided", text)
 
 
 @pytest.mark.slow

@@ -32,6 +32,7 @@ from tests.unit.study.test_config import CONFIG, main_config
 SCRIPT = runpy.run_path(str(SHIPPED.parent / "write_evidence.py"))
 RECORDED = SHIPPED.parents[1] / "recorded"
 FULL_CPU = SHIPPED / "full_cpu"
+README, SFG, DFLAA, FEDSWE, BENCHMARK = SCRIPT["PAGES"]
 
 
 def unwrapped(page):
@@ -39,7 +40,7 @@ def unwrapped(page):
     return " ".join(page.read_text().split())
 
 
-@pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=["README", "evidence"])
+@pytest.mark.parametrize("page", SCRIPT["PAGES"], ids=lambda page: page.stem)
 def test_the_pages_print_the_recorded_numbers(page):
     assert "<!-- table:" in page.read_text()
     assert SCRIPT["filled"](page) == page.read_text(), "run `make evidence`"
@@ -69,7 +70,7 @@ def test_a_study_is_quoted_from_scale_paper_once_that_gives_a_verdict(tmp_path, 
 
 
 def as_recorded(spec):
-    """The recorded runs on CIFAR-10 lack the normalisation and the draws of the released code, as the README says."""
+    """The recorded runs on CIFAR-10 lack the normalisation and the draws of the released code."""
     if spec["study"] == "sfg" or spec["dataset"]["kind"] != "cifar10":
         return spec
     partition = {key: value for key, value in spec["partition"].items() if key != "draws"}
@@ -109,36 +110,44 @@ def test_every_recorded_finding_has_curves_and_a_command_for_its_own_runs():
     assert [quoted[study].curves.is_file() for study in ("dflaa", "fedswe", "sfg")] == [True] * 3
     assert quoted["sfg"].curves.name == "sfg-figure_2.png"  # only a part of its experiment is trained
     selected = re.search(r"--study sfg --only (\S+)", quoted["sfg"].command)[1].split(",")
-    assert set(selected) == {entry for part in (6, 7) for entry in read_yaml(SHIPPED / f"part_{part}.yaml")["only"]}
+    selections = ("sfg_bursty_cifar10.yaml", "sfg_further_cells.yaml")
+    assert set(selected) == {entry for name in selections for entry in read_yaml(SHIPPED / name)["only"]}
     assert "--scale paper --study dflaa --only dflaa/" in quoted["dflaa"].command
 
 
 def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
     leads = {study: each.finding.lead for (study, _), each in recorded_findings().items()}
-    dflaa, fedswe = leads["dflaa"], leads["fedswe"]
-    scores = pd.read_csv(SHIPPED / "scores.csv")
-    loss = scores["setting"].str.extract(r"loss=([\d.]+)")[0]
-    means = scores.groupby(["experiment", "method", loss])["score"].mean()
-    released, described = means["loss", "soft_dsgd"], means["soft_dsgd", "soft_dsgd"]
-    gains = means["soft_dsgd", "dflaa"] - described
-    page = unwrapped(SCRIPT["PAGES"][0])
+    sfg, dflaa, sine = leads["sfg"], leads["dflaa"], leads["fedswe"]
+    staircase = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == "F2-staircase")
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'soft_dsgd'")
+    means = scores.groupby(["method", "setting"])["score"].mean()
+    gains = means["dflaa"] - means["soft_dsgd"]
+    page = unwrapped(README).replace("−", "-")
     for words in (
-        f"Its lead {outcome(dflaa)}: when half of all packets are lost, it is {dflaa.ours:.1f} points ahead",
-        f"rises from {released['0.1']:.1f} to {described['0.1']:.1f} % at 10 % loss",
-        f"gain only {gains['0.1']:.1f} points at 10 % loss and {gains['0.5']:.1f} at 50 %",
-        f"Its lead is {outcome(fedswe)}: with three seeds it is {-fedswe.ours:.1f} points behind",
-        f"Its gain {outcome(leads['sfg'])} over our {leads['sfg'].settings_run:.0f} of 24 settings",
-        *(f"(published: {lead.published:.1f}" for lead in (dflaa, fedswe)),
+        f"in {sfg.settings_run:.0f} of 24 settings | {sfg.published:.1f} | {sfg.ours:.1f} | **It {outcome(sfg)}**",
+        f"packet loss | {dflaa.published:.1f} | {dflaa.ours:.1f} | **It {outcome(dflaa)}.**",
+        f"leads that by only {gains.min():.1f} to {gains.max():.1f} points",
+        f"| {sine.published:.1f} and {staircase.published:.1f} | {sine.ours:.1f} and {staircase.ours:.1f} |",
     ):
         assert words in page
+    assert all(0 < each.high < each.published for each in (sine, staircase))  # a smaller lead is possible
 
 
-def test_the_readme_has_fedswes_lead_under_the_staircase_dynamics_beside_the_published_one():
-    claim = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == "F2-staircase")
-    assert outcome(claim) == UNDECIDED
-    assert 0 < claim.high < claim.published  # as the evidence page says
-    stated = f"{-claim.ours:.1f} behind under staircase availability ({claim.published:.1f} ahead)"
-    assert stated in unwrapped(SCRIPT["PAGES"][0])
+@pytest.mark.parametrize("study", ["sfg", "dflaa", "fedswe"])
+def test_the_readme_names_and_links_each_paper(study):
+    paper = packaged_study(study)["paper"]
+    title = paper["title"].partition(":")[0]
+    assert f"[{title}]({paper['url'].removesuffix('v1')})" in README.read_text()
+
+
+def test_sfgs_accuracies_are_as_close_to_the_published_ones_as_stated():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg' and experiment == 'main'")
+    means = scores.groupby(["setting", "method"])[["score", "published"]].mean().dropna()
+    gaps = means["score"] - means["published"]
+    cifar10, cifar100 = (gaps[f"task={task} availability=bursty_0.8"] for task in ("cifar10", "cifar100"))
+    assert len(cifar10) == 7
+    assert f"all seven of ours lie within {math.ceil(10 * cifar10.abs().max()) / 10} points" in unwrapped(SFG)
+    assert f"{cifar100.min():.1f} to {cifar100.max():.1f} points above the paper" in unwrapped(SFG)
 
 
 def test_the_interval_of_k_0_includes_its_published_lead():
@@ -151,20 +160,6 @@ def test_k_0_falls_as_far_short_as_k_m():
     means = cell.groupby("method")[["score", "published"]].mean()
     short = means["published"] - means["score"]
     assert short["fedswe_k0"] >= short["fedswe_km"] > 3
-
-
-def test_the_readme_has_the_gain_of_sfg_cut_in_each_cell_beside_the_published_one():
-    scores = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg'")
-    means = scores.groupby(["method", "setting"])[["score", "published"]].mean()
-    gains = means.loc["sfg_cut"] - means.loc["dfedavg"]
-    bursty, hetero = (gains.loc[f"task=cifar10 availability={name}"] for name in ("bursty_0.8", "hetero_0.77"))
-    page = unwrapped(SCRIPT["PAGES"][0])
-    assert (
-        f"{bursty.score:.1f} points ahead of DFedAvg under bursty outages (published: {bursty.published:.1f})" in page
-    )
-    assert f"{hetero.score:.1f} under heterogeneous ones ({hetero.published:.1f})" in page
-    cifar100 = gains.loc["task=cifar100 availability=bursty_0.8"]
-    assert f"on CIFAR-100, it gains {cifar100.score:.1f} ({cifar100.published:.1f})" in page
 
 
 def test_the_recorded_baselines_beside_the_batches_with_replacement_are_as_stated():
@@ -188,25 +183,33 @@ def test_the_gain_under_the_stand_in_for_flash_has_the_stated_interval_and_judge
     gains, published = (by_method[key, "sfg_cut"] - by_method[key, "dfedavg"] for key in ("score", "published"))
     low, high = DescrStatsW(gains).tconfint_mean()
     stated = f"{gains.mean():.1f} [{low:.1f}, {high:.1f}] points over DFedAvg, less than the published"
-    assert f"{stated} {published.mean():.1f}" in unwrapped(SHIPPED / "README.md")
+    assert f"{stated} {published.mean():.1f}" in unwrapped(SFG)
     assert high < published.mean()
     assert "flash_stand_in" not in set(pd.read_csv(SHIPPED / "claims.csv")["experiment"])
 
 
-def test_coverage_leaves_out_the_checks_of_theory():
-    claims = read_yaml(CONFIG / "claims.yaml")["fedswe"].values()
-    _, row = SCRIPT["coverage"]("full_cpu/fedswe")
-    assert row[2:] == ["2", f"1 of {sum('experiment' in claim for claim in claims)}", "0", "0", "1"]
+@pytest.mark.parametrize("names", ["sfg", "dflaa", "full_cpu/fedswe+fedswe"])
+def test_coverage_has_a_filled_dot_for_each_setting_on_which_a_headline_claim_was_judged(names):
+    results = [each for each in SCRIPT["_claims"](names) if each.headline]
+    _, _, *rows = SCRIPT["coverage"](names)
+    assert [row[0] for row in rows] == [each.headline for each in results]
+    for result, (_, shown, dots) in zip(results, rows, strict=True):
+        if shown == "not tested":
+            assert "●" not in dots
+        elif result.is_partial:
+            assert (dots.count("●"), dots.count("●") + dots.count("○")) == (
+                result.settings_run,
+                result.settings_claimed,
+            )
+        else:
+            assert "○" not in dots
 
 
-def test_the_tables_count_and_show_the_claims_of_joined_folders_once(tmp_path):
+def test_the_tables_show_the_claims_of_joined_folders_once(tmp_path):
     claims = pd.read_csv(FULL_CPU / "claims.csv").query("id == 'F2-fedau'").assign(scale="paper", ours=7.5)
     other = claims.assign(id="F2-staircase", headline="", role="", family="other", text="A lead")
     pd.concat([claims, other]).to_csv(tmp_path / "claims.csv", index=False)
-    shutil.copy(SHIPPED / "contents.csv", tmp_path)
     both = f"full_cpu/fedswe+{tmp_path}/fedswe"
-    _, row = SCRIPT["coverage"](both)
-    assert (row[2], row[3].split()[0], row[-1]) == ("2", "2", "2")
     _, headline, named = SCRIPT["claims"](both, "F2-staircase")
     assert (headline[0], headline[3].split()[0]) == ("F2-fedau", "−0.48")
     assert (*named[:2], named[3].split()[0]) == ("F2-staircase", "A lead", "7.5")
@@ -229,7 +232,7 @@ def test_the_methods_with_one_seed_under_the_sine_dynamics_have_the_stated_score
         "k = 0 has {fedswe_k0:.1f} %, FedAU {fedau:.1f} %, FedAvg (active) {fedavg_active:.1f} % "
         "and k = m {fedswe_km:.1f} %"
     )
-    assert stated.format_map(scores) in unwrapped(SHIPPED / "design.md")
+    assert stated.format_map(scores) in unwrapped(FEDSWE)
     assert scores.idxmax() == "fedswe_k0"
 
 
@@ -253,7 +256,7 @@ def test_the_scores_give_the_stated_gain_of_dflaas_weights_at_half_loss():
     by_method = scores.pivot(index="seed", columns="method", values="score")
     gains = by_method["dflaa"] - by_method["soft_dsgd"]
     stated = f"ahead with {(gains > 0).sum()} of {len(gains)} seeds, by {gains.mean():.2f} points on average"
-    assert stated in (SHIPPED / "README.md").read_text()
+    assert stated in unwrapped(DFLAA)
 
 
 def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes():
@@ -266,14 +269,14 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
         "D6-order": HOLDS,
         "D6-consensus": HOLDS,
         "D3-necessary": FAILS,
+        "D3-product": FAILS,
         "D3-necessary-unequal": UNDECIDED,
     }
     assert {name: outcome(claims[name]) for name in stated} == stated
     staleness = pd.read_csv(SHIPPED / "dflaa-table_6.csv", index_col="speeds")
     ours, paper = staleness["accuracy"], staleness["accuracy paper"]
-    page = unwrapped(SHIPPED.parent / "explanation/dflaa.md")
+    page = unwrapped(DFLAA)
     assert f"from {ours['low']} to {ours['high']} % (paper: {paper['low']} to {paper['high']})" in page
-    page = unwrapped(SHIPPED / "README.md")
     assert f"{-claims['D3-necessary'].ours:.2f} points behind inverse weighting alone" in page
 
 
@@ -283,14 +286,14 @@ def test_fedswes_cells_pass_calibration_as_stated(folder):
     assert set(passed) == {True}
 
 
-def test_the_runs_with_40_nodes_agree_with_figure_6_as_stated():
-    scores = pd.read_csv(SHIPPED / "scores.csv").query("setting == 'task=emnist_40'")
-    means = scores.groupby("method")[["score", "published"]].mean()
-    lead = means.loc["dflaa"] - means.loc["swift"]
-    assert f"leads SWIFT by {lead.score:.1f} points (figure: {lead.published:.1f})" in unwrapped(SHIPPED / "README.md")
+def test_the_runs_with_more_nodes_agree_with_figure_6_as_stated():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("setting in ('task=emnist_40', 'task=emnist_80')")
+    means = scores.groupby(["setting", "method"])[["score", "published"]].mean()
+    lead = means.loc["task=emnist_80", "dflaa"] - means.loc["task=emnist_80", "swift"]
+    assert f"leads SWIFT by {lead.score:.1f} points (figure: {lead.published:.1f})" in unwrapped(DFLAA)
     gaps = means["score"] - means["published"]
-    assert gaps.count() == 5
-    page = unwrapped(SHIPPED.parent / "explanation/dflaa.md")
+    assert gaps.count() == 10
+    page = unwrapped(DFLAA)
     assert f"within {math.ceil(10 * gaps.abs().max()) / 10} points of" in page
 
 
@@ -301,10 +304,10 @@ def test_the_further_seeds_of_table_5_score_lower_as_stated():
     assert round(first.mean() - further.mean()) == 2
 
 
-def test_the_claims_on_more_nodes_count_the_settings_that_the_override_leaves_out():
-    claims = pd.read_csv(SHIPPED / "claims.csv").query("experiment == 'nodes' and n > 0").set_index("id")
+def test_the_claims_on_more_nodes_count_the_settings_that_were_not_run():
+    claims = pd.read_csv(SHIPPED / "claims.csv").query("experiment == 'nodes' and settings_run > 0").set_index("id")
     assert claims[["settings_run", "settings_claimed"]].to_dict("index") == {
-        name: {"settings_run": 2, "settings_claimed": 6} for name in ("D6-order", "D6-consensus")
+        name: {"settings_run": 3, "settings_claimed": 6} for name in ("D6-order", "D6-consensus")
     }
 
 
@@ -323,7 +326,7 @@ def test_the_runs_of_sfg_have_the_papers_setting():
 def test_limited_merging_reaches_the_accuracy_of_sfg_cut_as_stated():
     accuracies = pd.read_csv(SHIPPED / "sfg-table_3.csv", index_col="method")["CIFAR-10 accuracy"]
     assert accuracies["Limited(1)"] == accuracies["SFG-Cut"]
-    assert f"limited merging ties SFG-Cut at {accuracies['SFG-Cut']} %" in unwrapped(SHIPPED / "README.md")
+    assert f"limited merging ties SFG-Cut at {accuracies['SFG-Cut']} %" in unwrapped(SFG)
 
 
 def test_the_table_of_scores_has_a_row_for_each_setting_and_counts_a_shared_run_once(tmp_path):
@@ -361,7 +364,7 @@ def cyclic_curves(metric, experiment="cyclic_start_seeds", method="fedswe"):
 
 def test_the_runs_give_the_stated_effect_of_interpolation():
     last = 100 * cyclic_curves("accuracy").loc[901:].mean().groupby(level=0).mean()
-    evidence = unwrapped(SHIPPED / "design.md")
+    evidence = unwrapped(FEDSWE)
     assert f"k = 100 has {last[100]:.1f} % and k = 0 has {last[0]:.1f} %" in evidence
     assert (cyclic_curves("consensus_error")[0].loc[range(100, 1001, 100)].diff().dropna() > 0).all(axis=None)
 
@@ -378,7 +381,7 @@ def test_whether_fedswe_leads_fedavg_depends_on_the_evaluated_model():
     assert ((mean > fedavg) & (fedavg > server)).loc[1000]
     mean, fedavg, server = (curve.loc[901:].mean() for curve in (mean, fedavg, server))
     assert mean > fedavg > server
-    page = unwrapped(SHIPPED / "design.md")
+    page = unwrapped(FEDSWE)
     for words in (
         f"has {fedavg:.1f} % in the last 100 rounds",
         f"ahead of it ({mean:.1f} %)",

@@ -41,7 +41,7 @@ def test_the_study_stores_the_candidate_with_the_best_recorded_score(name):
 
 def test_the_manual_gives_the_recorded_gain_from_the_higher_server_rate():
     scores = {spec_of(run)["server_learning_rate"]: score(run) for run in candidates("fedswe*")}
-    page = (REPOSITORY / "docs/explanation/fedswe.md").read_text()
+    page = (REPOSITORY / "docs/results/fedswe.md").read_text()
     assert f"prefers 1.5, by {scores[1.5] - scores[1]:.1f} points" in page
 
 

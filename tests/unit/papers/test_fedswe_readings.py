@@ -1,4 +1,4 @@
-"""The scripts behind the figures of docs/explanation/fedswe.md measure what the page says."""
+"""The scripts behind the figures of docs/results/fedswe.md measure what the page says."""
 
 from types import SimpleNamespace
 
@@ -60,7 +60,7 @@ def test_first_rounds_ignore_the_peaks_in_the_middle_of_a_period():
 
 
 def test_the_table_of_availability_by_seed_has_the_recorded_values():
-    page = (REPOSITORY / "benchmarks/readings.md").read_text(encoding="utf-8")
+    page = (REPOSITORY / "docs/results/fedswe.md").read_text(encoding="utf-8")
     for seed, row in recorded().iterrows():
         km, k0 = (
             f"{score:.1f} ({score - row.fedau:+.1f})".replace("-", "−") for score in (row.fedswe_km, row.fedswe_k0)

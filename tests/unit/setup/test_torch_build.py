@@ -46,6 +46,14 @@ def set_up(tmp_path):
     return call
 
 
+def test_after_the_set_up_python_imports_the_checkouts_library_even_if_the_folder_is_moved(set_up, tmp_path):
+    set_up("TORCH_BUILD=cu126")
+    moved = tmp_path.rename(tmp_path.with_name(f"{tmp_path.name} moved"))
+    command = [moved / ".venv/bin/python", "-I", "-c", "import outagefl; print(outagefl.__file__)"]
+    printed = subprocess.run(command, capture_output=True, text=True, check=True).stdout
+    assert printed.strip() == str(moved / "workflow/outagefl/__init__.py")
+
+
 def test_another_build_has_the_locked_versions_and_stays_until_it_is_replaced(set_up, tmp_path):
     _, removal, others, build = set_up("TORCH_BUILD=cu126")
     assert removal.startswith("uninstall --yes nvidia-cudnn-cu13 torch --")

@@ -171,7 +171,7 @@ def test_the_toy_by_hand():
 
 
 def test_the_numbers_that_the_docs_give():
-    page = " ".join((REPOSITORY / "docs/explanation/sfg.md").read_text().split())
+    page = " ".join((REPOSITORY / "docs/results/sfg.md").read_text().split())
     online = np.array([[0, 1, 1]] * 8 + [[1, 1, 1]], dtype=bool)
     left = {name: scalar_toy.run_rounds(RULES[name], TRIANGLE, online)[0][-1, 0] for name in ("dfedavg", "sfg")}
     assert f"{left['dfedavg']:.2f} rounds" in page

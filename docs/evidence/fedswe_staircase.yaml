@@ -1,4 +1,4 @@
-# One cell of FedSWE's Table 2; see design.md.
+# One cell of FedSWE's Table 2; see docs/results/fedswe.md.
 only: [fedswe/dynamics]
 overrides:
   fedswe:
