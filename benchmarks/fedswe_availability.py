@@ -2,7 +2,7 @@
 
     python benchmarks/fedswe_availability.py
 
-The script reads the recorded runs, and trains nothing. benchmarks/readings.md discusses the results.
+The script reads the recorded runs, and trains nothing. docs/results/fedswe.md discusses the results.
 """
 
 import sys
