@@ -49,7 +49,7 @@ rule data:
     conda:
         "../../envs/environment.yaml"
     resources:
-        mem_mb=lambda w, attempt: 1500 * attempt,
+        mem_mb=lambda w, attempt: 3000 * attempt,
         runtime=lambda w, attempt: 30 * attempt,
     params:
         datasets=missing_in("results/inputs/dataset/"),
