@@ -30,7 +30,7 @@ jobs:
       matrix:
         stages: [site, lint, programs reproduce dry-run latex, programs test, programs test-slow]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0 # some tests run earlier releases
       - name: Let root use the checkout
