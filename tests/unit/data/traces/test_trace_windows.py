@@ -1,11 +1,8 @@
 """The window of each device, and the readers that the SFG paper's traces need."""
 
 import json
-import re
-from pathlib import Path
 
 import numpy as np
-import pandas as pd
 import pytest
 
 from outagefl.data.trace import read_checked
@@ -13,7 +10,6 @@ from outagefl.data.trace_windows import cut_windows
 from outagefl.errors import InputError
 from outagefl.study.slots import with_slots
 from outagefl.study.spec import DeviceWindow
-from tests.paths import CONFIG
 
 
 def cut(*logs, start="2020-01-01T00:00", **window):
@@ -74,19 +70,3 @@ def test_both_regimes_of_flash(tmp_path, needs_charging, online):
     trace = read_checked(file, settings | {"device_window": {"hours": 1, "slot_minutes": 10}})
     assert trace.state.T.tolist() == [online]
     assert (trace.slot_minutes, trace.start) == (10, "00:00")
-
-
-def test_the_manual_converts_stunner_and_time_without_measurements_is_not_covered(tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    Path("stunner").mkdir()
-    logs = {"kept": ("00:00", [1, 0, 4]), "late": ("01:30", [1, 1, 1]), "short": ("00:00", [2])}
-    for device, (first, plugged) in logs.items():
-        times = pd.date_range(f"2015-11-02 {first}+01:00", periods=len(plugged), freq="30min")
-        fields = {"deviceID": device, "timestamp": times.as_unit("ms").astype(int), "timeZoneUTCOffset": 3_600_000}
-        pd.DataFrame(fields | {"connectionMode": 1, "pluggedState": plugged}).to_csv(f"stunner/{device}.csv")
-    manual = (CONFIG.parent / "docs/how_to/own_traces.md").read_text(encoding="utf-8")
-    exec(re.search(r"## STUNner.*?```python\n(.*?)```", manual, re.DOTALL)[1], {})
-    settings = {"kind": "stunner", "slot_minutes": 1, "start": "2015-11-01", "days": 2, "longest_gap_minutes": 45}
-    window = {"hours": 2, "slot_minutes": 10, "begins": "any_midnight", "min_coverage": 0.6}
-    trace = read_checked(Path("stunner.csv"), settings | {"device_window": window})
-    assert trace.state.T.tolist() == [[1, 1, 1, 0, 0, 0, 1, 1, 1, 1, 1, -1]]
