@@ -274,8 +274,11 @@ def shared_numbers(network: FlatNetwork, private_parameters: Callable[..., Any] 
 
 def _places(is_shared: Tensor, start: int, stop: int | None) -> Tensor | slice:
     """Return the shared places in a part of a row, as a slice if all are shared, which is much faster."""
-    part = is_shared[start:stop]
-    return slice(start, stop) if part.all() else start + part.nonzero().flatten()
+    part = is_shared[start:stop].cpu()
+    if part.all():
+        return slice(start, stop)
+    places = start + part.nonzero().flatten()
+    return places.to(is_shared.device)
 
 
 def _require_finite(model: Tensor, inputs: Sequence[Tensor], turn: Turn) -> None:
