@@ -40,7 +40,7 @@ def test_the_gpu_is_compared_with_the_cpu_and_timed(tmp_path: Path, monkeypatch:
     python = warm.start(environment, "torch._inductor.config")
     monkeypatch.setattr(warm, "python", lambda: python)
 
-    done = outagefl(project, "doctor", "--scale", "tiny", "--cores", "1", "--device", "cuda")
+    done = outagefl(project, "doctor", "--offline", "--scale", "tiny", "--cores", "1", "--device", "cuda")
     print(done.stdout, done.stderr)
     assert done.returncode == 0
     found = verdicts(done.stdout)

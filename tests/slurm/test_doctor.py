@@ -11,7 +11,7 @@ from tests.slurm.test_faults import ASK_OFTEN
 from tests.workflow.conftest import Project, outagefl
 from tests.workflow.test_doctor import verdicts
 
-DOCTOR = ("doctor", "--scale", "tiny", "--cores", "1", "--profile", "profiles/slurm")
+DOCTOR = ("doctor", "--offline", "--scale", "tiny", "--cores", "1", "--profile", "profiles/slurm")
 
 
 @pytest.mark.slow

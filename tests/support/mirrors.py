@@ -16,7 +16,7 @@ from typing import Any
 CONTENT = random.Random(0).randbytes(300_000)
 OTHER = random.Random(1).randbytes(300_000)
 SHA256 = "sha256:" + hashlib.sha256(CONTENT).hexdigest()
-REDIRECTS = {"/moved": "/file", "/local": "file:///etc/hostname"}
+REDIRECTS = {"/moved": "/file", "/local": "file:///etc/hostname", "/loop": "/loop"}
 
 
 @dataclass(frozen=True)
@@ -71,16 +71,17 @@ class Handler(BaseHTTPRequestHandler):
         if isinstance(fault, int):
             self.send_error(fault)
             return
-        start = int(asked.removeprefix("bytes=").removesuffix("-")) if asked and fault != "ignores range" else 0
+        first, _, last = (asked if asked and fault != "ignores range" else "0-").removeprefix("bytes=").partition("-")
+        start = int(first)
         if start >= len(self.server.content):
             self.send_error(416)
             return
         if fault == "sends another range":
             start //= 2
-        body = self.server.content[start:]
-        self.send_response(206 if start else 200)
-        if start:
-            end, total = len(self.server.content) - 1, len(self.server.content)
+        body = self.server.content[start : int(last) + 1 if last else None]
+        self.send_response(206 if start or last else 200)
+        if start or last:
+            end, total = start + len(body) - 1, len(self.server.content)
             self.send_header("Content-Range", f"bytes {start}-{end}/{total}")
         if fault not in ("cut without length", "too long without length"):
             self.send_header("Content-Length", str(len(body)))

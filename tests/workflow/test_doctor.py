@@ -23,7 +23,7 @@ def test_a_sound_machine_is_ready_and_only_the_costs_are_left(tmp_path: Path, pr
     (results / "mine").write_text("kept")
     (project.root / "results").symlink_to(results)
 
-    done = outagefl(project, "doctor", "--scale", "tiny", "--cores", "2", "--device", "cpu")
+    done = outagefl(project, "doctor", "--offline", "--scale", "tiny", "--cores", "2", "--device", "cpu")
     print(done.stdout, done.stderr)
     assert done.returncode == 0
     checks = ["jobs", "data", "locks", "writing", "device", "costs", "disk", "memory"]

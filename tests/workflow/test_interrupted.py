@@ -102,7 +102,7 @@ def killed_in_training(project: Project, command: str) -> subprocess.CompletedPr
     module = project.root / "workflow/outagefl/execution/training/checkpoints.py"
     module.write_text(module.read_text() + KILL_THE_COMMAND)
     return subprocess.run(
-        [sys.executable, "-m", "outagefl", command, "--scale", "tiny", "--cores", "1"],
+        [sys.executable, "-m", "outagefl", command, "--offline", "--scale", "tiny", "--cores", "1"],
         cwd=project.root,
         env=os.environ | {"PYTHONPATH": str(project.root / "workflow")},
         capture_output=True,

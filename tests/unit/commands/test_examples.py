@@ -101,7 +101,7 @@ def test_the_doctor_and_estimate_give_the_same_price(parse, capsys, monkeypatch)
     report = Report(host="here", is_remote=False, memory=10**12, free_disk=10**12, device="cpu", is_complete=True)
     write_json(doctor.FOLDER / REPORT, report.model_dump())
     monkeypatch.setattr(dispatch, "run_workflow", lambda *_: 0)
-    launch = prepare(parse("doctor"))
+    launch = prepare(parse("doctor", "--offline"))
     findings = {each.check: each for each in doctor._findings(launch, launch.project.plan())}
     assert (findings["costs"].verdict, findings.get("networks")) == ("ok", None)
 

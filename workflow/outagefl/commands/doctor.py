@@ -2,8 +2,8 @@
 
 Pass the flags that you will pass to `reproduce`. The command sends a tiny job of each engine through Snakemake and your
 profile, and compares the results with plain PyTorch on a CPU. Another job tests checkpoints, locks and the disk, and
-times the configured networks for `estimate`. Among your results, only costs.yaml changes. The exit status is 1 if a
-check fails.
+times the configured networks for `estimate`. Unless you pass --offline, each host of the missing downloads is asked for
+its first bytes. Among your results, only costs.yaml changes. The exit status is 1 if a check fails.
 """
 
 import argparse
@@ -17,6 +17,7 @@ from outagefl.commands.common.launch import Launch, add_launch, prepare
 from outagefl.commands.doctor_checks import dispatch
 from outagefl.commands.doctor_checks.agreement import check_training
 from outagefl.commands.doctor_checks.capacity import capacity, check_downloads
+from outagefl.commands.doctor_checks.hosts import check_hosts
 from outagefl.commands.doctor_checks.protocol import NETWORKS, REPORT, TO_CHECK, Finding, Report
 from outagefl.errors import ConfigError, TrainingError
 from outagefl.execution.cache.jobs import batching_key, size_of_jobs
@@ -54,6 +55,9 @@ def execute(arguments: argparse.Namespace) -> int:
 
 
 def _findings(launch: Launch, plan: Plan) -> Iterator[Finding]:
+    of_hosts = check_hosts(launch.project, plan)
+    if any(finding.verdict == "failed" for finding in of_hosts):  # the jobs may wait in a queue for hours
+        show("Some data cannot be downloaded. The details follow once the other checks have ended.")
     runs_per_job = size_of_jobs(launch.project.resolved)
     data_sets = {run.spec["dataset"]["kind"] for run in plan.runs.values()}
     unknown = sorted(name for name in data_sets if "images" not in plan.sources[name].entry)
@@ -73,6 +77,7 @@ def _findings(launch: Launch, plan: Plan) -> Iterator[Finding]:
         remedy = "leave out targets and options such as --until, or raise latency-wait in the profile"
         yield Finding("jobs", "failed", "Snakemake ended without producing the jobs' results", remedy)
     yield check_downloads(plan, launch.project.config.offline)
+    yield from of_hosts
     if report is None:
         return
     yield from report.findings

@@ -6,12 +6,14 @@ renamed only after its checksum has been verified.
 
 import logging
 import os
+import re
 import time
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
 from email.utils import mktime_tz, parsedate_tz
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import Any
 from zipfile import ZipFile, ZipInfo
 
@@ -22,7 +24,7 @@ from tenacity import RetryCallState, Retrying, retry_if_exception_type
 from outagefl.data.catalog import verify, verify_download
 from outagefl.errors import DataError
 from outagefl.files import locked
-from outagefl.study.formats.sources import File
+from outagefl.study.formats.sources import Download, File
 
 log = logging.getLogger(__name__)
 
@@ -34,17 +36,21 @@ SILENCE_SECONDS = 30.0  # timeout for a server that sends nothing
 REPORT_SECONDS = 10.0  # interval between progress messages
 SLOWEST = 1000  # bytes per second over one such interval; a slower connection is dropped and reopened
 SLOW = 200_000  # bytes per second below which the other mirrors are tried
+FIRST_BYTES = 1024  # how much of a file ``probe`` reads
+PAGE_START = re.compile(rb"(\xef\xbb\xbf)?\s*<(!doctype html|html|head)", re.IGNORECASE)
+WEB_PAGE = "sends a web page in place of the file"
 CERTIFICATES = ("SSL_CERT_FILE", "SSL_CERT_DIR")
 # The environment variables that httpx reads.
 ENVIRONMENT = ("HTTP_PROXY", "HTTPS_PROXY", "ALL_PROXY", "NO_PROXY", *CERTIFICATES)
 
 
 class _TransientError(Exception):
-    """A failure that is worth retrying. ``seconds`` is how long the server asked us to wait."""
+    """A failure that is worth retrying. A server that ``is_busy`` may have asked us to wait for ``seconds``."""
 
-    def __init__(self, reason: str, seconds: float = 0) -> None:
+    def __init__(self, reason: str, seconds: float = 0, *, is_busy: bool = False) -> None:
         super().__init__(reason)
         self.seconds = seconds
+        self.is_busy = is_busy
 
 
 class _SlowError(Exception):
@@ -53,6 +59,14 @@ class _SlowError(Exception):
     def __init__(self, speed: float) -> None:
         super().__init__(f"sends only {speed / 1000:.0f} kB/s")
         self.speed = speed
+
+
+@dataclass(frozen=True)
+class MirrorFault:
+    """Why a mirror does not serve a file. If it ``is_busy``, it has asked us to come back, as a download would."""
+
+    reason: str
+    is_busy: bool = False
 
 
 RETRYABLE_ERRORS = (_TransientError, httpx.TimeoutException, httpx.NetworkError, httpx.ProtocolError, httpx.ProxyError)
@@ -87,18 +101,61 @@ def fetch(file: File | Mapping[str, Any], target: Path, *, offline: bool = False
     if not target.exists():
         part = target.with_name(f"{target.name}.part")
         try:
-            with _client() as client, locked(target.with_name(f"{target.name}.lock")):
+            with http_client() as client, locked(target.with_name(f"{target.name}.lock")):
                 if not target.exists():  # another process may have fetched it meanwhile
                     faults = _try_mirrors(client, file, part)
                     if faults and members:
                         of_members = _pack_members(client, members, part)
                         faults = f"{faults}; {of_members}" if of_members else ""
                     if faults:
-                        raise DataError(f"{target}: no mirror could serve it ({faults}); try again later, or {remedy}")
+                        raise DataError(
+                            f"{target}: no mirror could serve it ({faults}). The fault may lie with the servers or "
+                            f"with your network; try again later, or {remedy}"
+                        )
                     os.replace(part, target)
         except OSError as error:
             raise DataError(f"{part}: the download failed: {error}") from error
     verify_download(target, file.checksum, members)
+
+
+def probe(client: httpx.Client, url: str, file: Download) -> MirrorFault | None:
+    """Ask a mirror for the first bytes of a file. Return its fault, or None if it seems to serve the file."""
+    fault = None
+    # The second request is a download's own, because a mirror may refuse ranges or fail only once.
+    for byte_range in (f"0-{FIRST_BYTES - 1}", ""):
+        try:
+            with _request(client, url, byte_range) as response:
+                _require_start_of_file(response, file)
+            return None
+        except (_TransientError, DataError, httpx.HTTPError, httpx.InvalidURL) as error:
+            fault = MirrorFault(_reason(error), isinstance(error, _TransientError) and error.is_busy)
+    return fault
+
+
+def _require_start_of_file(response: httpx.Response, file: Download) -> None:
+    """Raise an error if the status, the headers or the first bytes of a response show that it is not the file."""
+    _require_success(response)
+    is_part = response.status_code == codes.PARTIAL_CONTENT
+    length = response.headers.get("Content-Range" if is_part else "Content-Length", "").rpartition("/")[2]
+    offered = int(length) if length.isdecimal() else None
+    _require_plausible(response, offered, file)
+    start = next(response.iter_raw(FIRST_BYTES), b"")
+    if len(start) < FIRST_BYTES:  # this is all that the mirror has, so the checksum can decide
+        if not _has_checksum(start, file.checksum):
+            raise DataError(f"sends {len(start)} bytes that are not the file")
+    elif PAGE_START.match(start) and not _is_exact_size(offered, file):
+        raise DataError(WEB_PAGE)
+
+
+def _has_checksum(content: bytes, checksum: str) -> bool:
+    with TemporaryDirectory() as folder:
+        path = Path(folder, "content")
+        path.write_bytes(content)
+        try:
+            verify(path, checksum)
+        except DataError:
+            return False
+    return True
 
 
 def _pack_members(client: httpx.Client, members: Sequence[Mapping[str, Any]], part: Path) -> str:
@@ -114,7 +171,8 @@ def _pack_members(client: httpx.Client, members: Sequence[Mapping[str, Any]], pa
     return ""
 
 
-def _client() -> httpx.Client:
+def http_client() -> httpx.Client:
+    """Return a client with the environment's proxies and certificates. Raise DataError if these do not work."""
     try:
         trusted = httpx.create_ssl_context()  # the certificates that the environment names, or else certifi's
         if not any(map(os.environ.get, CERTIFICATES)):
@@ -207,7 +265,7 @@ class _Transfer:
 
     @property
     def _size_limit(self) -> int:
-        return self.file.bytes or self.file.bytes_at_most or 0
+        return _size_limit(self.file)
 
     def complete(self) -> None:
         """Complete and verify the partial file.
@@ -236,8 +294,7 @@ class _Transfer:
                 self._restart(response, restart_path)
 
     def _request(self, start: int) -> AbstractContextManager[httpx.Response]:
-        headers = {"Accept-Encoding": "identity"} | ({"Range": f"bytes={start}-"} if start else {})
-        return self.client.stream("GET", self.url, headers=headers)
+        return _request(self.client, self.url, f"{start}-" if start else "")
 
     def _restart(self, response: httpx.Response, path: Path) -> None:
         """Download the whole file to ``path``.
@@ -262,11 +319,7 @@ class _Transfer:
         _require_success(response)
         size = self.file.bytes
         offered = offset + int(response.headers["Content-Length"]) if "Content-Length" in response.headers else None
-        is_page = response.headers.get("Content-Type", "").lower().startswith("text/html")
-        if is_page and not (size and offered == size):  # some servers give that type to every file
-            raise DataError("sends a web page in place of the file")
-        if offered is not None and (offered > self._size_limit or (size and offered < size)):
-            raise DataError(f"offers {offered} bytes, expected {'' if size else 'at most '}{self._size_limit}")
+        _require_plausible(response, offered, self.file)
         received = self._append(path, offset, response.iter_raw())
         if size and received < size:
             raise _TransientError(f"ended after {received} of {size} bytes")
@@ -298,6 +351,12 @@ class _Transfer:
         return size
 
 
+def _request(client: httpx.Client, url: str, byte_range: str) -> AbstractContextManager[httpx.Response]:
+    """Open a response whose body is not read yet. An empty ``byte_range`` asks for the whole file."""
+    headers = {"Accept-Encoding": "identity"} | ({"Range": f"bytes={byte_range}"} if byte_range else {})
+    return client.stream("GET", url, headers=headers)
+
+
 def _require_success(response: httpx.Response) -> None:
     if response.status_code in (codes.OK, codes.PARTIAL_CONTENT):
         return
@@ -305,9 +364,28 @@ def _require_success(response: httpx.Response) -> None:
     seconds = _retry_after(response.headers)
     if seconds > LONGEST_WAIT_SECONDS:
         raise DataError(f"{status}, and asks to wait {seconds / 60:.0f} minutes")
-    if seconds or response.is_server_error or response.status_code in (codes.REQUEST_TIMEOUT, codes.TOO_MANY_REQUESTS):
-        raise _TransientError(status, seconds)
+    is_busy = bool(seconds) or response.status_code == codes.TOO_MANY_REQUESTS
+    if is_busy or response.is_server_error or response.status_code == codes.REQUEST_TIMEOUT:
+        raise _TransientError(status, seconds, is_busy=is_busy)
     raise DataError(status)
+
+
+def _require_plausible(response: httpx.Response, offered: int | None, file: Download) -> None:
+    """Raise DataError if the response's type, or the total size that is ``offered``, cannot be that of the file."""
+    is_page = response.headers.get("Content-Type", "").lower().startswith("text/html")
+    if is_page and not _is_exact_size(offered, file):  # some servers give that type to every file
+        raise DataError(WEB_PAGE)
+    limit = _size_limit(file)
+    if offered is not None and (offered > limit or (file.bytes and offered < file.bytes)):
+        raise DataError(f"offers {offered} bytes, expected {'' if file.bytes else 'at most '}{limit}")
+
+
+def _is_exact_size(offered: int | None, file: Download) -> bool:
+    return offered is not None and offered == file.bytes
+
+
+def _size_limit(file: Download) -> int:
+    return file.bytes or file.bytes_at_most or 0
 
 
 def _retry_after(headers: httpx.Headers) -> float:
@@ -332,7 +410,10 @@ def _is_certificate_error(error: BaseException | None) -> bool:
 
 def _reason(error: BaseException | None) -> str:
     if _is_certificate_error(error):
-        return f"{error}; behind a proxy that inspects TLS, set SSL_CERT_FILE to a PEM file with its root certificate"
+        return (
+            f"{error}; either the server's certificate is faulty, or a proxy inspects TLS, in which case "
+            "set SSL_CERT_FILE to a PEM file with its root certificate"
+        )
     return str(error) or type(error).__name__  # a timeout has no text
 
 
