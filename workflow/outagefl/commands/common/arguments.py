@@ -195,6 +195,18 @@ def add_cores(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--cores", default="all", metavar="N", help="how many cores to use; default: all")
 
 
+def count_cores(cores: str) -> int:
+    """The number of cores that ``all`` or a number stands for; ConfigError for anything else."""
+    import joblib  # noqa: PLC0415 (slow, and most commands count no cores)
+
+    available: int = joblib.cpu_count()  # it respects the affinity and a container's quota
+    if cores == "all":
+        return available
+    if not cores.isdecimal() or not int(cores):
+        raise ConfigError(f"--cores {cores}: expected all or a number above 0")
+    return int(cores)
+
+
 def enter(directory: Path, *, create: bool) -> None:
     """Change into a project's folder, creating it if ``create`` is set. Raise ConfigError if it does not exist."""
     if create and not directory.exists():
@@ -254,3 +266,11 @@ def format_bytes(count: float) -> str:
             return f"{count:.0f} {unit}"
         count /= 1000
     return f"{count:.1f} GB"
+
+
+def duration(seconds: float) -> str:
+    """Seconds, minutes, hours or days with two digits."""
+    for unit, length, most in (("s", 1, 60), ("min", 60, 90), ("h", 3600, 72)):
+        if seconds < most * length:
+            return f"{seconds / length:.2g} {unit}" if seconds < 99.5 * length else f"{seconds / length:.0f} {unit}"
+    return f"{seconds / 86400:,.0f} days"

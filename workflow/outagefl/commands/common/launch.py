@@ -16,11 +16,10 @@ import psutil
 from snakemake.common import SNAKEFILE_CHOICES
 
 from outagefl import packaged
-from outagefl.commands.common.arguments import add_config, add_cores, enter, given_settings
+from outagefl.commands.common.arguments import add_config, add_cores, count_cores, enter, given_settings
 from outagefl.commands.common.display import display
 from outagefl.commands.common.progress import Progress, has_recorded_costs, job_seconds
 from outagefl.commands.costs import price_for_budget
-from outagefl.commands.estimate import count_cores
 from outagefl.errors import OutageflError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.orchestration import events

@@ -12,11 +12,10 @@ from pathlib import Path
 from statistics import mean
 from time import time
 
-from outagefl.commands.common.arguments import RESULTS
+from outagefl.commands.common.arguments import RESULTS, duration
 from outagefl.commands.common.forecast import ALONE, Forecast, Job, Kind
 from outagefl.commands.common.forecast import HALF_LIFE as HALF_LIFE  # noqa: PLC0414 (released under this module)
 from outagefl.commands.costs import runs_and_trials
-from outagefl.commands.estimate import duration
 from outagefl.conversion import accepts_mappings
 from outagefl.execution.cache.plan import Plan, is_finished
 from outagefl.execution.cache.unfinished import saved_round, share_left
