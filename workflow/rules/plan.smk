@@ -35,7 +35,7 @@ def pipeline_of(project):
     settings = project.resolved
     first = [run for cell in baseline_cells(settings, plan, project.folder) for run in cell.runs]
     # Runs are packed into jobs by their time on a cluster, whose jobs have a time limit.
-    seconds = unshared_seconds(plan, settings.device)
+    seconds = unshared_seconds(plan, settings.device, settings.backend)
     cache_jobs = jobs.plan_jobs(plan, RESULTS, jobs.size_of_jobs(settings), seconds, first)
     limits = workflow.resource_settings
     if limits.nodes:  # the setting `jobs`, which only a cluster has

@@ -91,7 +91,9 @@ def test_missing_losses_do_not_agree(found):
 
 @pytest.mark.parametrize(("free", "verdict"), [(9, "failed"), (14, "warning"), (15, "ok")])
 def test_results_must_fit_the_disk_and_checkpoints_should(free, verdict):
-    assert capacity.disk(free, 10, 5).verdict == verdict
+    finding = capacity.disk(free, 10, 5)
+    assert finding.verdict == verdict
+    assert "need not reflect your quota" in finding.found
 
 
 @pytest.mark.parametrize(

@@ -55,6 +55,7 @@ def test_the_plan_names_a_claim_that_its_seeds_will_probably_not_decide(tmp_path
     monkeypatch.chdir(tmp_path)
     only = ["fedswe/F7-cinic10-late", "fedswe/F2-fedau"]
     [note] = Project.resolve({"scale": "paper", "studies": ["fedswe"], "only": only}).plan().notes
-    assert "will probably leave these claims undecided" in note
-    assert "F7-cinic10-late (" in note
+    assert "will probably leave 1 of the selected claims undecided" in note
+    assert '"On CINIC-10 ' in note
+    assert "(fedswe/F7-cinic10-late) was confirmed in 9% of simulated reproductions" in note
     assert "F2-fedau" not in note

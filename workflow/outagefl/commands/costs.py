@@ -5,7 +5,8 @@ It also measures their memory use and the start-up time of a job. Run it on an i
 lengthens the times. It updates the file's section `cpu` or `cuda`, and keeps other entries that were measured with the
 same device and version of PyTorch.
 
-It also counts each network's operations, from which the time on an unmeasured GPU is modelled.
+A network that some runs train with plain PyTorch, as under a rule with its own local training, is also timed that way.
+The command counts each network's operations too, from which the time on an unmeasured GPU is modelled.
 For runs with your own data or plug-ins, it times a few rounds.
 """
 
@@ -31,13 +32,13 @@ from outagefl.execution.costs import (
     DeviceCosts,
     Network,
     NetworkCost,
-    network,
     network_of,
     operations_key,
     plugins_of,
     published_images,
     read_cost_file,
     read_costs,
+    timed_network,
     timing_key,
     trains_on_gpu,
 )
@@ -161,12 +162,13 @@ def measure_runs(
 
 
 def networks_of(plan: Plan, runs_per_job: int, without: Collection[str] = ()) -> list[Network]:
-    """Each network of a plan once, ``without`` those on some data sets."""
+    """Each network of a plan once for each way in which it trains, ``without`` those on some data sets."""
     networks: dict[str, Network] = {}
-    for run in plan.runs.values():
+    for run in runs_and_trials(plan).values():
         if run.spec["dataset"]["kind"] not in without:
             images = published_images(plan, run.spec)
-            networks.setdefault(canonical_json(network(run.settings, images)), (run.spec, images, runs_per_job))
+            key = canonical_json(timed_network(run.settings, images))
+            networks.setdefault(key, (run.spec, images, runs_per_job))
     return list(networks.values())
 
 

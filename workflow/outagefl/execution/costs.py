@@ -12,7 +12,7 @@ from functools import cache
 from math import ceil, prod
 from pathlib import Path
 from statistics import mean
-from typing import Any, Self, TypeVar, cast
+from typing import Any, NotRequired, Self, TypeVar, cast
 
 from typing_extensions import TypedDict  # pydantic needs this one before Python 3.12
 
@@ -24,6 +24,7 @@ from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.revisions import own_code
 from outagefl.execution.gpu import devices, roofline
 from outagefl.execution.gpu.sharing import MOST_JOBS
+from outagefl.execution.plain_training import is_plain, passes
 from outagefl.randomness import generator
 from outagefl.study.config import read_yaml
 from outagefl.study.resolve import TUNING
@@ -40,6 +41,7 @@ SELECTED_PHONES_ONLINE, UNPLUGGED_PHONES_ONLINE = 0.18, 0.384  # in the SFG pape
 PHONES_MEAN_ON = 10  # the rounds that a FLASH phone stays online, in both regimes of the SFG paper
 SAMPLE_SHAPE, SAMPLE_DRAWS = (300, 100), 30  # rounds and clients, and draws, to estimate a share online
 MODELS = {"gossip": 1, "server": 3, "events": 7}  # models held in memory per client, the optimiser's state included
+SERVER_MODELS = 4  # the most that a server keeps beside those of the clients
 MODELS_OF_LINKS = 9  # per client, for a rule that merges: its message, and a copy for each link of a sparse graph
 # The bytes for each ordered pair of clients; benchmarks/pairs.py compares them with measured peaks. At its peak, a
 # round of synchronous gossip holds three masks and three matrices of float64, whatever the graph.
@@ -52,6 +54,9 @@ DISTANCE_BYTES = 3 * 8  # while a graph of nearest neighbours is drawn
 # The components that take time.
 COMPONENTS = ("model", "objective", "rule", "backbone", "channel", "cohort", "clock", "availability", "speeds")
 EXTRAS = ("clip_norm", "nesterov", "weight_decay")  # training options that add operations to a step
+# How many times as long a CPU's step takes with plain PyTorch as with the kernels, where only the latter was measured.
+# It is the ratio that benchmarks/peers.py measures for the packaged CNNs.
+PLAIN_SLOWDOWN = 2.5
 UNKNOWN_WORK = (ConfigError, LookupError, TypeError, ValueError, ArithmeticError)  # of a run with a user's options
 
 ROW_BYTES = 3  # one compressed row of metrics.parquet
@@ -80,7 +85,13 @@ class NetworkKey(TypedDict):
     augmentation: str
 
 
-class NetworkCost(NetworkKey):
+class TimedNetwork(NetworkKey):
+    """A network as it is timed. It is ``plain`` for runs whose rule, backbone or loss rules out the fast back ends."""
+
+    plain: NotRequired[bool]
+
+
+class NetworkCost(TimedNetwork):
     """A network's entry in a file of costs."""
 
     parameters: int
@@ -295,6 +306,14 @@ def network(spec: AnyRun, images: ImageFacts) -> NetworkKey:
     }
 
 
+def timed_network(spec: AnyRun, images: ImageFacts) -> TimedNetwork:
+    """Return the key of the measurement that times a run's network as the run trains it."""
+    key = cast("TimedNetwork", network(spec, images))
+    if is_plain(spec):
+        key["plain"] = True
+    return key
+
+
 def operations_key(spec: AnyRun, images: ImageFacts) -> OperationsKey:
     """Return the key under which the files of costs list the operations of a run's network."""
     steps = min(_local_steps(spec, images), roofline.MOST_STEPS)
@@ -326,7 +345,8 @@ def timing_key(plan: Plan, run: PlannedRun) -> str:
     trained = network(run.settings, {"shape": [], "classes": 0, "train": 0, "test": 0})
     size = spec["clients"], spec["training"]["steps"], spec["training"]["unit"]  # of a round
     objective = [spec["objective"]] if spec.get("objective") else []
-    return short_hash([prepared_dataset(plan, run), trained, size, own, code, *objective])
+    plain = [passes(run.settings)] if is_plain(run.settings) else []
+    return short_hash([prepared_dataset(plan, run), trained, size, own, code, *objective, *plain])
 
 
 def network_of(entry: NetworkCost) -> NetworkKey:
@@ -345,6 +365,14 @@ def model_bytes(spec: AnyRun, measured: NetworkCost | TimedRun) -> int:
     if hasattr(spec, "rule") and components.defines(f"{spec.engine} rule", spec.rule["kind"], "merge_messages"):
         models += spec.clients * (spec.clients if _graph_of(spec) in COMPLETE_GRAPHS else MODELS_OF_LINKS)
     return models * measured["parameters"] * 4
+
+
+def saved_bytes(spec: AnyRun, measured: NetworkCost | TimedRun) -> int:
+    """Return the most that a run's checkpoint holds. A server's lacks the models that exist only during a round."""
+    if spec.engine != "server" or spec.clock:  # under a clock, updates may be pending between rounds
+        return model_bytes(spec, measured)
+    per_client = 1 + bool(spec.backbone) + is_plain(spec)  # for the rule's memory, and for the clients' own states
+    return (spec.clients * per_client + SERVER_MODELS) * measured["parameters"] * 4
 
 
 @accepts_mappings(spec=typed_run)
@@ -424,8 +452,9 @@ class RunCost:
         is_guess: Whether this is the cost of the most similar run, because nothing was recorded for this one.
         host_seconds: On a modelled GPU, how long it keeps the job's process busy.
         bounds: On a modelled GPU, the ``device_seconds`` by what bounds the operations.
-        model_bytes: The part of its memory that holds models, which a checkpoint stores.
+        model_bytes: The part of its memory that holds models.
         disk_bytes: The size of its folder.
+        saved_bytes: The most that its checkpoint holds.
     """
 
     device_seconds: float
@@ -436,19 +465,29 @@ class RunCost:
     bounds: Mapping[str, float] = field(default_factory=dict)
     model_bytes: int = 0
     disk_bytes: int = 0
+    saved_bytes: int = 0
 
     @classmethod
     def of(cls, spec: AnyRun, samples: ImageFacts, measured: NetworkCost | TimedRun, origin: str = "") -> Self:
         """Return the cost of a run from the measurements of its network or of its rounds."""
         steps, evaluated = run_workload(spec, samples)
+        if not measured.get("rounds"):  # timed rounds include every pass
+            steps *= passes(spec)
         seconds = (steps * measured["step_ms"] + evaluated * measured["image_ms"]) / 1000
         models = model_bytes(spec, measured)
         memory_mb = measured["memory_mb"] + (models + pair_bytes(spec) + data_bytes(samples)) / 1e6
-        return cls(seconds, memory_mb, origin, model_bytes=models, disk_bytes=run_bytes(spec))
+        saved = saved_bytes(spec, measured)
+        return cls(seconds, memory_mb, origin, model_bytes=models, disk_bytes=run_bytes(spec), saved_bytes=saved)
 
     def seconds(self, jobs: int = MOST_JOBS) -> float:
         """Return the time of a core, or of a GPU that so many jobs share."""
         return max(self.device_seconds, self.host_seconds / jobs)
+
+
+def checkpoint_bytes(costs: Iterable[RunCost], at_once: int) -> int:
+    """Return the most disk space that the checkpoints of some runs take, if so many of them train at the same time."""
+    largest = sorted((cost.saved_bytes for cost in costs), reverse=True)[:at_once]
+    return sum(largest) + max(largest, default=0)  # a checkpoint that is being replaced briefly exists twice
 
 
 class CostModel:
@@ -464,10 +503,19 @@ class CostModel:
     """
 
     def __init__(
-        self, plan: Plan, on_gpu: bool, files: Sequence[Path] = COSTS, chip: roofline.Chip = roofline.H200
+        self,
+        plan: Plan,
+        on_gpu: bool,
+        files: Sequence[Path] = COSTS,
+        chip: roofline.Chip = roofline.H200,
+        backend: str = "auto",
     ) -> None:
-        """Read the files of costs. Raises ConfigError if one is damaged."""
+        """Read the files of costs. Raises ConfigError if one is damaged.
+
+        The setting ``backend`` changes only modelled times, since measurements are made with it.
+        """
         self._plan = plan
+        self._backend = backend
         self.device = "cuda" if on_gpu else "cpu"
         self.chip = chip
         # A user's copy of config/costs.yaml may come from a release that had fewer networks, or no operations.
@@ -514,13 +562,12 @@ class CostModel:
         spec = run.settings
         if self._timed and (key := timing_key(self._plan, run)) in self._timed:
             return RunCost.of(spec, samples, *self._timed[key])
-        wanted = network(spec, samples)
         if self.device == "cpu":
-            cost = self._measured("cpu", spec, samples, wanted)
+            cost = self._measured("cpu", spec, samples)
             return replace(cost, is_guess=True) if plugins_of(run.spec) else cost
-        if self._networks["cuda"] and not (cost := self._measured("cuda", spec, samples, wanted)).is_guess:
+        if self._networks["cuda"] and not (cost := self._measured("cuda", spec, samples)).is_guess:
             return cost
-        return self._model(run, spec, samples, self._measured("cpu", spec, samples, wanted))
+        return self._model(run, spec, samples, self._measured("cpu", spec, samples))
 
     def known(self, runs: Mapping[str, PlannedRun]) -> dict[str, RunCost]:
         """Return the costs of runs by path, without those whose data have an unknown size."""
@@ -530,27 +577,37 @@ class CostModel:
                 costs[path] = self.of(run)
         return costs
 
-    def _measured(self, device: str, spec: AnyRun, samples: ImageFacts, wanted: NetworkKey) -> RunCost:
+    def _measured(self, device: str, spec: AnyRun, samples: ImageFacts) -> RunCost:
+        wanted = timed_network(spec, samples)
         if (key := f"{device} {wanted}") not in self._nearest:
             entries = [entry for entry, _ in self._networks[device]]
             self._nearest[key] = self._networks[device][entries.index(_nearest(entries, wanted))]
         entry, origin = self._nearest[key]
         is_guess = network_of(entry) != wanted
+        if device == "cpu" and is_plain(spec) and not entry.get("plain"):
+            is_guess = network_of(entry) != network(spec, samples)
+            has_kernels = self._counted(operations_key(spec, samples))["stacks"]
+            entry = {**entry, "step_ms": entry["step_ms"] * (PLAIN_SLOWDOWN if has_kernels else 1)}
         if is_guess:
             entry = {**entry, "step_ms": entry["step_ms"] * wanted["batch_size"] / entry["batch_size"]}
         return replace(RunCost.of(spec, samples, entry, origin), is_guess=is_guess)
 
-    def _model(self, run: PlannedRun, spec: AnyRun, samples: ImageFacts, on_cpu: RunCost) -> RunCost:
-        wanted = operations_key(spec, samples)
+    def _counted(self, wanted: OperationsKey) -> CountedNetwork:
         if (key := repr(wanted)) not in self._nearest:
             self._nearest[key] = _nearest(self._operations, wanted)
-        counted = self._nearest[key]
+        return cast("CountedNetwork", self._nearest[key])
+
+    def _model(self, run: PlannedRun, spec: AnyRun, samples: ImageFacts, on_cpu: RunCost) -> RunCost:
+        wanted = operations_key(spec, samples)
+        counted = self._counted(wanted)
+        if self._backend == "autograd" or is_plain(spec):
+            counted = {**counted, "stacks": False}
         steps, evaluated = run_workload(spec, samples)
         # Without common rounds, a run takes as many turns as its fastest nodes.
         turns = spec.seconds / min(_intervals(spec.speeds)) if spec.engine == "events" else spec.rounds
         turns *= 1 + _catch_up(spec)  # a stack trains until its last client has caught up
         work = roofline.Work(
-            client_rounds=steps / counted["steps"] * wanted["batch_size"] / counted["batch_size"],
+            client_rounds=passes(spec) * steps / counted["steps"] * wanted["batch_size"] / counted["batch_size"],
             clients_at_once=steps / _local_steps(spec, samples) / turns,
             evaluated=evaluated,
             has_messages=spec.engine == "events",
@@ -558,7 +615,7 @@ class CostModel:
         runs = min(self._batches[_batch_of(run)] or 1, roofline.MOST_RUNS)
         bounds = roofline.gpu_seconds(counted, work, runs, spec.training.precision, self.chip)
         host = roofline.host_seconds(counted, work, runs)
-        is_guess = any(counted[name] != value for name, value in wanted.items())
+        is_guess = any(counted.get(name) != value for name, value in wanted.items())
         return replace(
             on_cpu, device_seconds=bounds.total(), origin="", is_guess=is_guess, host_seconds=host, bounds=bounds
         )
@@ -569,16 +626,17 @@ def _batch_of(run: PlannedRun) -> tuple[str, str, str]:
     return run.spec["study"], run.inputs["dataset"], repr(run.spec["model"])
 
 
-def rough_seconds(plan: Plan, on_gpu: bool) -> dict[str, float]:
+def rough_seconds(plan: Plan, on_gpu: bool, backend: str = "auto") -> dict[str, float]:
     """Estimate the time of each run by path: the seconds of one core, or of a GPU that jobs share to keep it busy.
 
     A network that has no recorded cost counts as the most similar one. A run is left out if the size of its data is
     unknown. `outagefl estimate` measures both.
     """
-    return {path: cost.seconds() for path, cost in CostModel(plan, on_gpu).known(plan.runs).items()}
+    costs = CostModel(plan, on_gpu, backend=backend).known(plan.runs)
+    return {path: cost.seconds() for path, cost in costs.items()}
 
 
-def unshared_seconds(plan: Plan, device: str) -> dict[str, float]:
+def unshared_seconds(plan: Plan, device: str, backend: str = "auto") -> dict[str, float]:
     """Estimate the time of each run in a job that has its core or GPU to itself, as on a cluster.
 
     This time has to fit a job's limit. On a GPU it can be several times the ``rough_seconds``.
@@ -586,18 +644,19 @@ def unshared_seconds(plan: Plan, device: str) -> dict[str, float]:
     Args:
         plan: The runs.
         device: The configured device.
+        backend: The configured back end.
     """
-    return {path: cost.seconds(1) for path, cost in CostModel(plan, trains_on_gpu(device)).known(plan.runs).items()}
+    costs = CostModel(plan, trains_on_gpu(device), backend=backend).known(plan.runs)
+    return {path: cost.seconds(1) for path, cost in costs.items()}
 
 
 def _nearest(entries: Iterable[Entry], wanted: NetworkKey) -> Entry:
     """Return the first of the networks that are most like the wanted one: in image size, then model, then all else."""
-    return min(
-        entries,
-        key=lambda entry: (
-            abs(prod(entry["images"]) - prod(wanted["images"])),
-            entry["model"].get("kind") != wanted["model"]["kind"],
-            entry["model"] != wanted["model"],
-            sum(entry.get(key) != value for key, value in wanted.items()),
-        ),
-    )
+
+    def distance(entry: Entry) -> tuple[int, ...]:
+        pixels = abs(prod(entry["images"]) - prod(wanted["images"]))
+        differing = [key for key, value in wanted.items() if key != "plain" and entry.get(key) != value]
+        is_other_kind = entry["model"].get("kind") != wanted["model"]["kind"]
+        return pixels, is_other_kind, "model" in differing, len(differing), entry.get("plain") != wanted.get("plain")
+
+    return min(entries, key=distance)

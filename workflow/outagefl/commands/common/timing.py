@@ -21,7 +21,7 @@ from threadpoolctl import threadpool_limits
 
 from outagefl.conversion import accepts_mappings
 from outagefl.data.image_data import PreparedData
-from outagefl.execution.costs import DeviceCosts, ImageFacts, Network, NetworkCost, network
+from outagefl.execution.costs import DeviceCosts, ImageFacts, Network, NetworkCost, timed_network
 from outagefl.execution.provenance.records import processor
 from outagefl.execution.training import tiny_round
 from outagefl.execution.training.train_job import peak_memory_mb
@@ -34,7 +34,7 @@ from outagefl.simulation.training.initialisation import initial_model
 from outagefl.simulation.training.local_trainer import LocalTrainer
 from outagefl.simulation.training.scoring import has_fast_loss
 from outagefl.simulation.training.shortage import is_out_of_memory
-from outagefl.simulation.training.stacked import trainer_for
+from outagefl.simulation.training.stacked import backend_for, trainer_for
 from outagefl.study.spec import Training
 from outagefl.study.typed_run import AnyRun, typed_run
 
@@ -146,7 +146,7 @@ def _time_network(
     spec: AnyRun, images: ImageFacts, runs: int, device: torch.device, backend: str, data: PreparedData | None
 ) -> NetworkCost:
     module = initial_model(spec.model, (data or random_images(images, 1)).sample_shape, images["classes"], 0)
-    new_trainer = probe_trainer(spec, module, device, backend)
+    new_trainer = probe_trainer(spec, module, device, backend_for(spec, backend))
     steps = _steps(spec.training, module)
     train_images = steps * spec.training.batch_size
     count = train_images + IMAGES
@@ -172,7 +172,7 @@ def _time_network(
         return len(rows) * len(chosen)
 
     return {
-        **network(spec, images),
+        **timed_network(spec, images),
         "parameters": trainer.network.state.numel(),
         "step_ms": rounded(1000 * seconds_per_unit(train, max_clients, device)),
         "image_ms": rounded(1000 * seconds_per_unit(evaluate, max_clients * portions, device)),

@@ -9,7 +9,7 @@ from outagefl.commands.costs import runs_and_trials
 from outagefl.commands.doctor_checks.protocol import Finding, Report
 from outagefl.commands.estimate import missing_downloads
 from outagefl.execution.cache.plan import Plan
-from outagefl.execution.costs import CostModel, data_bytes, input_bytes
+from outagefl.execution.costs import CostModel, checkpoint_bytes, data_bytes, input_bytes
 from outagefl.execution.training.search_job import progress
 
 RESOURCES = Path("resources")
@@ -45,16 +45,14 @@ def capacity(plan: Plan, report: Report, costs: CostModel, at_once: int) -> Iter
     lasting = sum(input_bytes(plan, path) for path in plan.inputs if not (RESULTS / path).exists())
     if (RESOURCES if RESOURCES.exists() else Path()).stat().st_dev == RESULTS.stat().st_dev:
         lasting += sum(missing_downloads(plan).values())
-    states = [0.0]
     on_host = [0.0]
     on_gpu = [0.0]
-    for path, cost in costs.known({path: run for path, run in runs.items() if missing[path]}).items():
+    known = costs.known({path: run for path, run in runs.items() if missing[path]})
+    for path, cost in known.items():
         lasting += missing[path] * cost.disk_bytes
-        states.append(cost.model_bytes)
         on_gpu.append(cost.model_bytes + data_bytes(costs.samples(runs[path])))
         on_host.append(cost.memory_mb * 1e6 - (cost.model_bytes if report.gpu_memory else 0))
-    # The extra state is for a checkpoint that is being replaced, which briefly exists twice.
-    yield disk(report.free_disk, lasting, sum(sorted(states)[-at_once:]) + max(states))
+    yield disk(report.free_disk, lasting, checkpoint_bytes(known.values(), at_once))
     remedy = "raise set-resources: train: mem_mb in the profile" if report.is_remote else "take a smaller --scale"
     yield memory("memory", max(on_host), report.memory, remedy)
     if report.gpu_memory:
@@ -71,8 +69,8 @@ def disk(free: int, lasting: float, checkpoints: float) -> Finding:
         checkpoints: The bytes that checkpoints need temporarily.
     """
     found = (
-        f"{format_bytes(free)} free; about {format_bytes(lasting)} for data and runs, "
-        f"up to {format_bytes(checkpoints)} for checkpoints"
+        f"{format_bytes(free)} free, which need not reflect your quota; about {format_bytes(lasting)} for data and "
+        f"runs, up to {format_bytes(checkpoints)} for checkpoints"
     )
     remedy = "make space, or work on another file system with --directory"
     if free < lasting:

@@ -154,7 +154,8 @@ def size_of_jobs(settings: Settings) -> int:
 def seconds_of_runs(settings: Settings, plan: Plan) -> dict[str, float]:
     """Return the estimated training time of each run on the configured device, which limits the size of jobs."""
     device = settings.device
-    return rough_seconds(plan, on_gpu=device == "cuda" or (device == "auto" and bool(devices.visible_devices())))
+    on_gpu = device == "cuda" or (device == "auto" and bool(devices.visible_devices()))
+    return rough_seconds(plan, on_gpu, settings.backend)
 
 
 def plan_jobs(

@@ -23,6 +23,13 @@ AT_ONCE = 1024  # images that are evaluated in one batch
 MOST_STEPS = 10  # of a client's round that are counted; a longer round counts as several
 MOST_RUNS = 12  # that a job trains together, as at the scale `paper`
 BOUNDS = ("arithmetic", "memory traffic", "launches")
+# The only measured times that we know are at least so many times the model's (the outside check in
+# benchmarks/README.md). Every modelled price comes with this range.
+SHORTFALL = (3, 7)
+WHY_A_RANGE = (
+    f"No real GPU has confirmed the model, and the times that SFG's authors report are at least {SHORTFALL[0]} to "
+    f"{SHORTFALL[1]} times its own. `outagefl doctor` narrows the range by timing your GPU."
+)
 
 
 @dataclass(frozen=True)
@@ -76,6 +83,13 @@ class Work:
     clients_at_once: float
     evaluated: float
     has_messages: bool
+
+
+def likely_hours(modelled: float, measured: float = 0.0) -> str:
+    """Return the range of hours to plan for, such as ``140 to 320``, from modelled hours and any measured ones."""
+    ends = [measured + factor * modelled for factor in SHORTFALL]
+    rounded = [float(f"{hours:.2g}") for hours in ends]
+    return " to ".join(f"{hours:,g}" for hours in rounded)
 
 
 def gpu_seconds(operations: Operations, work: Work, runs: int, precision: str, chip: Chip) -> Counter[str]:

@@ -4,11 +4,14 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from math import ceil
+from typing import Self
 
 from outagefl.errors import ConfigError
 from outagefl.execution.cache.plan import Plan
-from outagefl.execution.costs import trains_on_gpu
+from outagefl.execution.costs import CostModel, trains_on_gpu
+from outagefl.execution.gpu.roofline import H200, WHY_A_RANGE, likely_hours
 from outagefl.execution.selection.pieces import Piece, Worth
+from outagefl.study.settings import Settings
 
 
 @dataclass
@@ -24,6 +27,7 @@ class Budget:
         plan: The plan that has all the runs.
         seconds: The estimated training time of each run.
         paid: The seconds of each run and tuning search that is paid for, by path.
+        modelled: The runs and searches whose time on a GPU is modelled and not measured.
     """
 
     hours: float
@@ -31,6 +35,18 @@ class Budget:
     plan: Plan
     seconds: Mapping[str, float]
     paid: dict[str, float] = field(default_factory=dict)
+    modelled: Collection[str] = ()
+
+    @classmethod
+    def of(cls, hours: float, settings: Settings, plan: Plan) -> Self:
+        """Return an unspent budget of so many hours on the configured device."""
+        model = CostModel(plan, trains_on_gpu(settings.device), backend=settings.backend)
+        costs = model.known(plan.runs)
+        seconds = {path: cost.seconds() for path, cost in costs.items()}
+        modelled = {path for path, cost in costs.items() if not cost.origin}
+        tunings = {plan.runs[path].inputs.get("choice", "") for path in modelled}
+        modelled |= tunings & plan.searches.keys()
+        return cls(hours, hours_unit(settings.device), plan, seconds, modelled=modelled)
 
     @property
     def spent(self) -> float:
@@ -72,12 +88,20 @@ class Budget:
         text = f"the budget of {self.hours:g} {self.unit} takes "
         spent = f"for an estimated {self.spent:.3g} {self.unit}"
         if not left_out:
-            return f"{text}the whole selection, {spent}"
+            return ".\n".join([f"{text}the whole selection, {spent}", *self._range_lines()])
         taken = [piece for piece in pieces if not self.price(piece.runs)]
         total = self.spent + self.price(path for piece in left_out for path in piece.runs)
         lines = [f"{text}{len(taken)} of {len(pieces)} pieces, {spent}."]
         lines += [f"  It takes {_named(taken, pieces)}.", f"  It leaves out {_named(left_out, pieces)}."]
-        return "\n".join([*lines, f"  --budget {_rounded_up(total)} would take all."])
+        return "\n".join([*lines, f"  --budget {_rounded_up(total)} would take all.", *self._range_lines()])
+
+    def _range_lines(self) -> list[str]:
+        """Say how many hours the paid runs may really take, if any of their times are modelled."""
+        modelled = sum(seconds for path, seconds in self.paid.items() if path in self.modelled) / 3600
+        if not modelled:
+            return []
+        likely = likely_hours(modelled, measured=self.spent - modelled)
+        return [f"  The budget counts the modelled hours of a shared {H200.name}, so plan for {likely}. {WHY_A_RANGE}"]
 
     def _costs(self, runs: Iterable[str]) -> dict[str, float]:
         """Return the seconds of these runs, and of the tuning that they wait for."""

@@ -3,10 +3,9 @@
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from outagefl.execution.cache.jobs import seconds_of_runs
 from outagefl.execution.cache.plan import Plan, PlannedExperiment, with_needs
 from outagefl.execution.cache.source_needs import is_absent
-from outagefl.execution.selection.budget import Budget, hours_unit
+from outagefl.execution.selection.budget import Budget
 from outagefl.execution.selection.chances import chance_notes
 from outagefl.execution.selection.names import named_pieces
 from outagefl.execution.selection.pieces import Claims, Member, Piece, Worth, pieces_of
@@ -42,12 +41,13 @@ def selected_plan(whole: Plan, settings: Settings, claims: Claims, finished: Col
     budget = None
     taken = asked
     if settings.budget:
-        budget = Budget(settings.budget, hours_unit(settings.device), whole, seconds_of_runs(settings, whole))
+        budget = Budget.of(settings.budget, settings, whole)
         taken = budget.take(asked, finished)
     available = {*finished, *(path for piece in taken for path in piece.runs)}
     notes = [budget.describe(asked)] if budget else []
     if settings.scale == FULL_SCALE:
-        notes += chance_notes(piece for piece in taken if not _needs_only(piece, finished))
+        unfinished = [piece for piece in taken if not _needs_only(piece, finished)]
+        notes += chance_notes(unfinished, claims)
     available |= _further_seeds(whole, [piece for piece in taken if piece.is_headline], budget, finished)
     kept = [*taken, *_complete(pieces, whole, settings, available)]
     plan = _narrowed(whole, [*kept, *_finished_settings(pieces, kept, available)], available)

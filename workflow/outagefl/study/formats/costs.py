@@ -26,6 +26,7 @@ class Network(FileModel):
 class NetworkCost(Network):
     """The measured cost of one network and way of training."""
 
+    plain: bool = False
     parameters: Count
     step_ms: Positive
     image_ms: Positive
