@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from contextlib import chdir
 from dataclasses import dataclass
 from tempfile import TemporaryDirectory
+from textwrap import fill
 
 from outagefl import packaged
 from outagefl.analysis.report.shipped import shipped_folders
@@ -14,6 +15,7 @@ from outagefl.analysis.tables.standard.contents import CONTENTS, Entry, read_con
 from outagefl.analysis.wording.papers import in_order
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.costs import rough_seconds
+from outagefl.execution.gpu.roofline import WHY_A_RANGE, likely_hours
 from outagefl.execution.project import Project
 from outagefl.execution.selection.names import named_pieces
 from outagefl.execution.selection.pieces import Claims, Piece, pieces_of
@@ -27,7 +29,7 @@ GROUPS = {
     "headline": "the headline claims, with the audits that three of them need",
     "audits": "our audits and extensions",
 }
-HEAD = """\
+HEAD = f"""\
 # The papers' tables and figures
 
 <!-- docs/write_results.py writes this page: `make evidence`. -->
@@ -40,14 +42,17 @@ To train one, give its name from the column `--only`:
 Its files are then in `results/paper/dflaa/`: `table_6.csv`, `.html` and `.tex`, or for a figure `.pdf` and `.png`.
 [Reproduce a paper](../how_to/running.md#choose-what-to-train) explains selections and budgets.
 
-The costs are those of `outagefl estimate` with the same flags. GPU-hours are modelled for one H200, and no real GPU has
-confirmed them. CPU-hours come from times measured on an AMD EPYC, or for SFG's network scaled to it from an Intel Xeon.
+The costs are those of `outagefl estimate` with the same flags. GPU-hours are modelled for an H200 that six jobs share,
+and the next column has [the range to plan for](../how_to/gpu.md#gpu-hours). A cluster needs more.
+{fill(WHY_A_RANGE, 120)}
+
+CPU-hours come from times measured on an AMD EPYC, or for SFG's network scaled to it from an Intel Xeon.
 SFG's costs include STUNner's cells. Results share runs, so several together cost less
 than their sum. The last column says how far [the recorded runs](../evidence/README.md) fill a result,
 at the scale that fills most of it.
 `outagefl report recorded` writes these tables and figures without training.
 """
-COSTS = ["runs", "GPU-hours", "CPU-hours"]
+COSTS = ["runs", "modelled GPU-hours", "plan for", "CPU-hours"]
 
 
 @dataclass(frozen=True)
@@ -65,8 +70,12 @@ class Prices:
         runs = {run for piece in named_pieces([name], self.pieces, self.settings, self.claims) for run in piece.runs}
         tuned = {self.plan.runs[run].inputs.get("choice", "") for run in runs} & self.plan.choices.keys()
         runs.update(run for path in tuned for run in self.plan.choices[path].runs)
-        hours = [sum(seconds[run] for run in runs) / 3600 for seconds in self.seconds]
-        return [f"{len(runs):,}", *(f"{each:,.0f}" if each >= 10 else f"{each:.2g}" for each in hours)]
+        on_gpu, on_cpu = (sum(seconds[run] for run in runs) / 3600 for seconds in self.seconds)
+        return [f"{len(runs):,}", _hours(on_gpu), likely_hours(on_gpu), _hours(on_cpu)]
+
+
+def _hours(hours: float) -> str:
+    return f"{hours:,.0f}" if hours >= 10 else f"{hours:.2g}"
 
 
 def _table(heading: list[str], rows: list[list[str]]) -> str:
