@@ -353,6 +353,7 @@ MOVED = {
     "execution.fingerprint.used": "execution.cache.fingerprint.step_code",
     **_moved("rank.description", "execution.replayed_trace", "ONLINE_FACTOR short_run_warning"),
     "execution.fleet": "execution.replayed_trace",
+    **_moved("rank.search_space", "study.standard_ranges", "SERVER_RATE SPREAD"),
     "execution.fleet_study": "rank.fleet_study",
     "execution.fleet_study.own_rules": "rank.fleet_study.plugin_rules",
     **_moved("execution.gpu", "execution.gpu.devices", "log POLL PATIENCE BUSY CHECKED NOT_GIVEN NEEDED LISTED DRIVER"),

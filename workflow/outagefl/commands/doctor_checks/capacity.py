@@ -27,7 +27,7 @@ def check_downloads(plan: Plan, offline: bool) -> Finding:
     free = shutil.disk_usage(RESOURCES if RESOURCES.exists() else Path()).free
     if free < total:
         return Finding("data", "failed", f"{found}, {format_bytes(free)} free", "give copies with --local SOURCE=PATH")
-    return Finding("data", "ok", f"{found}; the download servers were not contacted")
+    return Finding("data", "ok", found)
 
 
 def capacity(plan: Plan, report: Report, costs: CostModel, at_once: int) -> Iterator[Finding]:

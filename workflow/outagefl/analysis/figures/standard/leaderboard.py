@@ -66,9 +66,9 @@ def _panels(settings: int, methods: int) -> tuple[Figure, list[tuple[Axes, Axes]
     grid = figure.add_gridspec(rows, columns)
     panels: list[tuple[Axes, Axes]] = []
     for place in range(settings):
-        of_points, of_names = grid[place].subgridspec(1, 2, width_ratios=[1, 1.25], wspace=0)
-        points = figure.add_subplot(of_points, sharey=panels[0][0] if panels else None)
-        names = figure.add_subplot(of_names)
+        halves = grid[place].subgridspec(1, 2, width_ratios=[1, 1.25], wspace=0)
+        points = figure.add_subplot(halves[0], sharey=panels[0][0] if panels else None)
+        names = figure.add_subplot(halves[1])
         names.set_title(" ", fontsize=drawing.SMALL_FONT)  # reserves the line of the title, which spans both axes
         panels.append((points, names))
     return figure, panels

@@ -77,7 +77,8 @@ def tabulate_leaderboard(cells: Cells) -> Table:
 def for_readers(tidy: pd.DataFrame) -> pd.DataFrame:
     """Return a leaderboard as text, with a block of rows for each engine and a column for each setting."""
     score = score_of(tidy)
-    texts = [f"{score.number(row.accuracy, 1)} ({row.group})" for row in tidy.itertuples()]
+    scores = zip(tidy["accuracy"], tidy["group"], strict=True)
+    texts = [f"{score.number(value, 1)} ({group})" for value, group in scores]
     settings = list(tidy["setting"].unique())
     shown = tidy.assign(text=texts).pivot(index="method", columns="setting", values="text")[settings]
     in_first_setting = tidy.drop_duplicates("method").set_index("method")
@@ -94,7 +95,10 @@ def _in_order(tidy: pd.DataFrame) -> list[str]:
     merits = tidy.assign(merit=score_of(tidy).sign * tidy["accuracy"])
     means = merits.groupby(["engine", "method"], sort=False)["merit"].mean()
     best_first = means.sort_values(ascending=False, kind="stable").index
-    return [method for wanted in wording.ENGINES for engine, method in best_first if engine == wanted]
+    methods: list[str] = []
+    for wanted in wording.ENGINES:
+        methods += [method for engine, method in best_first if engine == wanted]
+    return methods
 
 
 def first_groups(tidy: pd.DataFrame, shown: pd.DataFrame) -> pd.DataFrame:
