@@ -1,6 +1,7 @@
 """A part of a scenario is accepted in every form that has one meaning, and is otherwise refused with its cause."""
 
-from itertools import pairwise
+from collections import namedtuple
+from itertools import pairwise, permutations
 
 import networkx as nx
 import numpy as np
@@ -10,6 +11,7 @@ import torch
 from scipy import sparse
 
 from outagefl import components
+from outagefl.data.device_table import COLUMNS
 from outagefl.errors import InputError
 from outagefl.simulation.scenario.contracts import arrays, doubts
 from outagefl.simulation.scenario.contracts.graph import as_edges
@@ -47,6 +49,12 @@ PARTS = np.array_split(np.arange(TRAIN), 3)
         nx.path_graph(4).edges,
         nx.path_graph(4).to_directed(),
         nx.to_dict_of_lists(nx.path_graph(4)),
+        nx.to_dict_of_dicts(nx.path_graph(4)),
+        {0: {0: 0, 1: 0.5}, 1: {2: 0.5}, 2: {3: 2}},
+        dict(enumerate(MATRIX)),
+        dict(reversed(list(enumerate(MATRIX.astype(int).tolist())))),
+        pd.DataFrame(LINE, index=[2, 0, 1], columns=["a", "b"]),
+        pd.DataFrame(MATRIX, index=list("badc"), columns=list("badc")),
     ],
 )
 def test_every_form_of_a_line_gives_its_three_edges(graph):
@@ -69,7 +77,18 @@ def test_edges_keep_their_order_and_direction():
         ([[0, -1]], False, r"edge \[0, -1\]"),
         ([[0, 1.5]], False, "whole numbers as clients, found 1.5"),
         ([[0, np.nan]], False, "whole numbers as clients, found nan"),
-        ([["a", "b"]], False, "expected pairs of client numbers"),
+        ([["a", "b"]], False, "expected pairs of client numbers.* the string 'a'"),
+        ({"0": [1]}, False, "the string '0'; convert"),
+        ({0: ["1"]}, False, "the string '1'; convert"),
+        ({(0, 1): {}}, False, "if the keys are edges"),
+        ({0: {1: 0.5, 2: 0.0}}, False, r"edge \[0, 2\] has the weight 0"),
+        ({0: {1: np.True_, 2: np.False_}}, False, "has the weight False"),
+        ({0: {1: {"weight": np.inf}}}, False, "has the weight inf"),
+        (nx.Graph([(0, 1, {"weight": 0})]), False, "has the weight 0"),
+        (nx.DiGraph([(0, 1, {"weight": 0})]), True, "has the weight 0"),
+        (pd.DataFrame(MATRIX).iloc[::-1], False, "by label or by position"),
+        (pd.DataFrame(MATRIX, index=list("abcd"), columns=list("badc")), False, "different orders"),
+        (pd.DataFrame(LINE, columns=["b", "a"]), True, "name them sender and receiver"),
         ([[1], [0, 2], [1, 3], [2]], False, "expected pairs of client numbers"),
         ([[*edge, 0.5] for edge in LINE], False, "column of weights"),
         (None, False, "does the function return"),
@@ -112,6 +131,8 @@ def test_every_form_of_a_partition_gives_its_indices(value):
     [
         (PARTS[:2], "found 2 clients in the train split, expected 3"),
         (dict(enumerate(PARTS, 1)), "clients 0 to 2 as keys of train, found 3"),
+        ({str(client): part for client, part in enumerate(PARTS)}, "the string '0'; convert"),
+        (pd.Series(PARTS, index=[2, 0, 1]), "by label or by position"),
         ([[0], [1], []], "client 2 has no train image"),
         ([[0], [1], [-1]], "client 2 has train images -1 to -1"),
         ([part + 1 for part in PARTS], f"to {TRAIN}, expected 0 to {TRAIN - 1}"),
@@ -157,6 +178,9 @@ def test_arrays_get_the_type_and_shape_of_the_engines(contract, value, sizes, me
     ("contract", "value", "sizes", "cause"),
     [
         (arrays.as_losses, [0, 12.5], [2], "edge 1 has the loss rate 12.5, expected a number from 0 to 1; .* by 100"),
+        (arrays.as_losses, [True, False], [2], r"Booleans.*np.where\(mask, 0.0, 1.0\) if True means that a link works"),
+        (arrays.as_base, pd.Series([0.1, 0.9], index=[1, 0]), [2], "by label or by position"),
+        (arrays.as_devices, pd.DataFrame({"up": [1], "down": [5], "cpu": [50]}), [1], "found up, down, cpu; rename"),
         (arrays.as_losses, [-0.1], [1], "loss rate -0.1"),
         (arrays.as_losses, [np.nan], [1], "loss rate nan"),
         (arrays.as_losses, [0.1], [2], r"each of the 2 edges.*shape \(1,\)"),
@@ -176,6 +200,80 @@ def test_arrays_get_the_type_and_shape_of_the_engines(contract, value, sizes, me
 def test_other_arrays_are_refused(contract, value, sizes, cause):
     with pytest.raises(InputError, match=cause):
         contract(value, *sizes)
+
+
+def links_of(graph, clients):
+    edges = as_edges(graph, clients, is_directed=False)
+    np.testing.assert_array_equal(as_edges(edges, clients, is_directed=False), edges)
+    return set(map(frozenset, edges.tolist()))
+
+
+@pytest.mark.parametrize("form", [list, set, np.array])
+@pytest.mark.parametrize(
+    "graph", [*map(nx.cycle_graph, (4, 5, 6)), nx.circulant_graph(6, [1, 3]), nx.path_graph(4), nx.complete_graph(5)]
+)
+def test_lists_of_neighbours_are_refused_and_the_advice_gives_their_graph(graph, form):
+    rows = [form(list(graph[client])) for client in graph]
+    with pytest.raises(InputError, match=r"return dict\(enumerate\(rows\)\)") as refused:
+        as_edges(rows, len(graph), is_directed=False)
+    assert "weights" not in str(refused.value)
+    assert links_of(dict(enumerate(rows)), len(graph)) == set(map(frozenset, graph.edges))
+
+
+@pytest.mark.parametrize("clients", range(3, 9))
+@pytest.mark.parametrize("step", [1, -1])
+def test_the_edges_of_a_ring_are_not_taken_for_neighbours(clients, step):
+    ring = [[client, (client + step) % clients] for client in range(clients)]
+    assert as_edges(ring, clients, is_directed=False).tolist() == ring
+
+
+def test_edges_that_look_like_neighbours_by_chance_can_be_given():
+    ring = set(map(frozenset, nx.cycle_graph(5).edges))
+    with pytest.raises(InputError, match="list one of client 0 first"):
+        links_of([[2, 3], [3, 4], [4, 0], [0, 1], [1, 2]], 5)
+    assert links_of([[4, 0], [2, 3], [3, 4], [0, 1], [1, 2]], 5) == ring
+    for order in permutations(range(5)):
+        assert links_of({client: [(client + 1) % 5] for client in order}, 5) == ring
+    assert len(links_of([[1, 2], [0, 2], [0, 1]], 3)) == 3  # both readings agree
+
+
+def test_directed_edges_follow_the_names_of_their_columns():
+    assert as_edges(pd.DataFrame({"target": [1], "source": [0]}), 3, is_directed=True).tolist() == [[0, 1]]
+
+
+SPEEDS = pd.DataFrame([[500, 20, 1], [400, 30, 2]], columns=COLUMNS).iloc[:, ::-1]
+
+
+@pytest.mark.parametrize(
+    "table",
+    [
+        SPEEDS,
+        SPEEDS.assign(model="phone"),
+        SPEEDS.to_dict("list"),
+        SPEEDS.to_dict("records"),
+        SPEEDS.to_records(index=False),
+        [namedtuple("Device", SPEEDS.columns)(*row) for row in SPEEDS.to_numpy()],
+    ],
+)
+def test_named_speeds_are_read_by_name(table):
+    assert arrays.as_devices(table, 2).tolist() == [[500, 20, 1], [400, 30, 2]]
+
+
+def test_the_advice_on_shuffled_labels_gives_each_client_its_column():
+    online = pd.DataFrame([np.arange(11) == 2], columns=list(map(str, range(11)))).sort_index(axis=1)
+    with pytest.raises(InputError, match="the columns are labelled") as refused:
+        arrays.as_availability(online, 1, 11)
+    call = str(refused.value).partition("use ")[2].partition(" or ")[0]
+    assert np.flatnonzero(arrays.as_availability(eval(f"online{call}"), 1, 11)).tolist() == [2]
+
+
+def test_counts_of_classes_are_not_read_as_indices():
+    classes = len(DATA.classes)
+    small = np.arange(2 * classes).reshape(2, classes)
+    with pytest.raises(InputError, match=r"may be its counts .* Partition\(train, \(\)\)"):
+        as_partition(small, DATA, 2)
+    np.testing.assert_array_equal(as_partition(Partition(small, ()), DATA, 2).train, small)
+    np.testing.assert_array_equal(as_partition(TRAIN - 1 - small, DATA, 2).train, TRAIN - 1 - small)
 
 
 def causes(found):

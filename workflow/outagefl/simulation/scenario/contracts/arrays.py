@@ -8,6 +8,7 @@ from numpy.typing import NDArray
 
 from outagefl import components
 from outagefl.errors import InputError
+from outagefl.simulation.scenario.contracts.labels import named_columns, require_labels_in_order
 from outagefl.simulation.scenario.contracts.values import made_by, numbers
 
 Floats = NDArray[np.float64]
@@ -15,12 +16,19 @@ Mask = NDArray[np.bool_]
 
 ROUNDING = 1e-9  # by this much a computed probability may lie outside 0 to 1
 DEVICE_COLUMNS = "samples per second, and Mbit/s of download and of upload"
+SPEED_NAMES = ("samples_per_second", "download_mbps", "upload_mbps")
 
 
 def as_losses(value: Any, edges: int) -> Floats:
     """Return a loss rate from 0 to 1 for each edge, (edges,). A single number applies to all."""
     expected = f"a loss rate for each of the {edges} edges, of which an undirected one counts once"
-    return as_shares(_one_for_each(value, edges, expected), "edge", "loss rate")
+    rates = _one_for_each(value, edges, expected)
+    if rates.dtype == bool and edges:
+        raise InputError(
+            "expected loss rates from 0 to 1, found Booleans, which may mark the links that work or those that fail; "
+            "return np.where(mask, 0.0, 1.0) if True means that a link works, else np.where(mask, 1.0, 0.0)"
+        )
+    return as_shares(rates, "edge", "loss rate")
 
 
 def as_base(value: Any, clients: int) -> Floats:
@@ -47,8 +55,20 @@ def as_speeds(value: Any, clients: int) -> Floats:
 
 
 def as_devices(value: Any, clients: int) -> Floats:
-    """Return the three speeds of each client, (clients, 3), which are finite and above 0."""
-    return _as_positive(_table(value, (clients, 3), f"a row for each client with its {DEVICE_COLUMNS}"), "speeds")
+    """Return the three speeds of each client, (clients, 3), which are finite and above 0. Named columns go by name."""
+    expected = f"a row for each client with its {DEVICE_COLUMNS}"
+    columns = named_columns(value)
+    if not columns:
+        return _as_positive(_table(value, (clients, 3), expected), "speeds")
+    if not columns.keys() >= set(SPEED_NAMES):
+        raise InputError(
+            f"expected the columns {', '.join(SPEED_NAMES)}, found {', '.join(columns)}; rename them, or return an "
+            "array with the columns in that order"
+        )
+    speeds = [
+        _one_for_each(columns[name], clients, f"{name} for each of the {clients} clients") for name in SPEED_NAMES
+    ]
+    return _as_positive(np.column_stack(speeds), "speeds")
 
 
 def as_arrived(value: Any, chunks: int) -> Mask:
@@ -85,6 +105,7 @@ def as_shares(array: NDArray[Any], owner: str, meaning: str) -> Floats:
 
 def _one_for_each(value: Any, count: int, expected: str) -> NDArray[Any]:
     """Return a single value, a row or a column as an array (count,)."""
+    require_labels_in_order(value)
     array = numbers(value, expected)
     if array.ndim == 0:
         return np.full(count, array)
@@ -95,6 +116,7 @@ def _one_for_each(value: Any, count: int, expected: str) -> NDArray[Any]:
 
 def _table(value: Any, shape: tuple[int, int], expected: str) -> NDArray[Any]:
     """Return an array of this shape. A transposed one is refused, since it could not be noticed if it were square."""
+    require_labels_in_order(value)
     array = numbers(value, expected)
     if array.shape != shape:
         advice = "; transpose it" if array.shape == shape[::-1] else ""

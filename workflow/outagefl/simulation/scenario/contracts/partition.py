@@ -9,7 +9,8 @@ from numpy.typing import NDArray
 
 from outagefl.data.image_data import PreparedData
 from outagefl.errors import InputError
-from outagefl.simulation.scenario.contracts.values import described, listed, numbers, whole_numbers
+from outagefl.simulation.scenario.contracts.labels import require_labels_in_order
+from outagefl.simulation.scenario.contracts.values import described, listed, numbers, require_no_strings, whole_numbers
 from outagefl.simulation.scenario.partitions import Indices, Partition, check_partition
 
 EXPECTED = "a Partition(train, test), or a list or dictionary with the training indices of each client"
@@ -27,6 +28,8 @@ def as_partition(value: Any, data: PreparedData, clients: int, *, own_tests: boo
     """
     given = value if isinstance(value, Partition) else Partition(value, ())
     train = _as_parts(given.train, "train", len(data.y_train), clients)
+    if given is not value:
+        _require_no_counts(train, data)
     test = () if given.test is None else _as_parts(given.test, "test", len(data.y_test), clients)
     if not any(map(len, test)):
         test = (np.zeros(0, dtype=np.int64),) * clients
@@ -36,8 +39,24 @@ def as_partition(value: Any, data: PreparedData, clients: int, *, own_tests: boo
     return partition
 
 
+def _require_no_counts(train: tuple[Indices, ...], data: PreparedData) -> None:
+    """Raise InputError if each client has one number for each class, and none exceeds the size of the largest class."""
+    classes = len(data.classes)
+    if classes < 2 or {len(part) for part in train} != {classes}:
+        return
+    _, sizes = np.unique(data.y_train, return_counts=True)
+    if np.max(train) <= sizes.max():
+        raise InputError(
+            f"each client has {classes} small numbers, which may be its counts of the {classes} classes; expected the "
+            "indices of its samples, so draw that many from each class. If they are indices, return "
+            "Partition(train, ())"
+        )
+
+
 def _as_parts(parts: Any, split: str, samples: int, clients: int) -> tuple[Indices, ...]:
+    require_labels_in_order(parts)
     if isinstance(parts, Mapping):
+        require_no_strings(parts, f"the clients 0 to {clients - 1} as keys of {split}")
         others = [key for key in parts if key not in range(len(parts))]
         if others:
             raise InputError(f"expected the clients 0 to {clients - 1} as keys of {split}, found {others[0]!r}")
@@ -56,6 +75,7 @@ def _as_indices(part: Any, meaning: str, samples: int) -> Indices:
         found = f"the shape {array.shape}" if array.ndim else f"the single number {array}"
         raise InputError(f"expected {expected}, found {found}")
     if array.dtype == bool and array.size == samples:
+        require_labels_in_order(part)
         return np.flatnonzero(array)
     return whole_numbers(array.ravel(), f"the {meaning}, or a mask of all {samples} samples")
 
@@ -64,6 +84,7 @@ def _as_table(value: Any, name: str, clients: int) -> NDArray[Any] | None:
     if value is None:
         return None
     expected = f"{name} with a row for each of the {clients} clients and a column for each class"
+    require_labels_in_order(value)
     table = numbers(value, expected)
     if table.ndim != 2 or len(table) != clients:
         raise InputError(f"expected {expected}, found the shape {table.shape}")

@@ -1,7 +1,7 @@
 """What all contracts share: reading a component's value as an array, and naming the component in errors."""
 
 import reprlib
-from collections.abc import Iterator, Mapping, Set, ValuesView
+from collections.abc import Iterable, Iterator, Mapping, Set, ValuesView
 from contextlib import contextmanager, suppress
 from typing import Any
 
@@ -36,7 +36,17 @@ def numbers(value: Any, expected: str) -> NDArray[Any]:
             array = np.asarray(array.tolist())
         if array.dtype.kind in "biuf":
             return array
+        if array.dtype.kind == "U":
+            require_no_strings(np.asarray(value, dtype=object).flat, expected)
     raise InputError(f"expected {expected}, found {described(value)}")
+
+
+def require_no_strings(entries: Iterable[Any], expected: str) -> None:
+    """Raise InputError for a string among what should be numbers, such as the keys of a JSON file."""
+    for entry in entries:
+        if isinstance(entry, str):
+            found = reprlib.repr(str(entry))
+            raise InputError(f"expected {expected}, found the string {found}; convert strings to numbers")
 
 
 def _plain(value: Any) -> Any:
