@@ -2,6 +2,7 @@
 
 import itertools
 import textwrap
+import uuid
 
 import pytest
 
@@ -80,6 +81,76 @@ def test_links_are_known_by_their_values_under_any_name(file, prefix, header, op
     pairs = 6 * list(itertools.combinations(range(8), 2))
     file.holds(*header, *((f"{prefix}{a}", f"{prefix}{b}", 0, 3600) for a, b in pairs))
     assert "links or contacts" in refusal(file, *options)
+
+
+RING = [(node, (node + 1) % 4) for node in range(4)]
+FAILURES = [(*RING[hour % 4], 3600 * hour, 3600 * hour + 3600) for hour in range(HOURS)]  # one link at a time
+
+
+@pytest.mark.parametrize(
+    ("header", "rows", "options"),
+    [
+        ("outage_start,outage_end", FAILURES, []),
+        ("start,downtime", FAILURES, []),
+        ("start,end", FAILURES, ["intervals=offline"]),
+        ("start,end,state", [(*row, "down") for row in FAILURES], []),
+        ("time,state", [(0, 1, 0, "down"), (0, 1, 3600, "up"), (1, 2, 3600, "down"), (1, 2, 7200, "up")], []),
+    ],
+)
+def test_a_log_of_the_outages_of_links_gets_the_rule_and_no_code(file, header, rows, options):
+    file.holds(f"src,dst,{header}", *rows)
+    message = refusal(file, *options)
+    assert "offline only while all its links are down" in message
+    assert "pandas" not in message
+
+
+def test_a_log_of_links_is_converted_once_the_sense_of_its_states_is_known(file):
+    rows = [(3600 * hour, a, b, int(hour % 4 == a)) for hour in range(HOURS) for a, b in RING]
+    file.holds("time,src,dst,packet_loss", *rows)
+    for options in ([], ["state_column=packet_loss"]):
+        assert "trace.state_column, trace.online and trace.offline" in refusal(file, *options)
+        assert "pandas" not in refusal(file, *options)
+    message = refusal(file, "state_column=packet_loss", "online=0", "offline=1")
+    exec(textwrap.dedent(message.partition("\n")[2]), {})
+    assert File(file.path.with_name("converted.csv")).states() == ["1" * HOURS] * 4
+
+
+def holds_names(file, names, column):
+    """Write a log with the names in this column, or else a matrix."""
+    if column:
+        file.holds(f"time,{column},up", *((3600 * hour, name, 1) for hour in range(HOURS) for name in names))
+    else:
+        file.holds(("time", *names), *((3600 * hour, *[1] * len(names)) for hour in range(HOURS)))
+
+
+@pytest.mark.parametrize("column", ["", "link", "device", "pair"])
+@pytest.mark.parametrize("form", ["{}-{}", "n{}_n{}", "n{}->n{}", "node-{} <-> node-{}"])
+def test_names_of_links_are_refused(file, form, column):
+    holds_names(file, [form.format(*link) for link in RING], column)
+    message = refusal(file)
+    assert "links or contacts" in message
+    if ">" in form:
+        assert "device_column" not in message
+        assert "links or contacts" in refusal(file, f"device_column={column}" if column else "layout=times_by_devices")
+    else:
+        assert len(file.states(*advice(message, "device_column" if column else "layout"))) == 4
+
+
+@pytest.mark.parametrize("column", ["", "device"])
+@pytest.mark.parametrize(
+    "names",
+    [
+        ["phone-1", "phone-2"],
+        ["2", "3", "4", "5"],
+        ["1-1", "1-2", "2-1"],
+        ["1-101", "2-101"],
+        ["10.0.0.1:80", "10.0.0.2:80"],
+        [str(uuid.UUID(int=number)) for number in range(3)],
+    ],
+)
+def test_names_of_devices_with_hyphens_are_read(file, names, column):
+    holds_names(file, names, column)
+    assert file.states() == ["1" * HOURS] * len(names)
 
 
 def test_one_end_can_be_ignored_or_both_joined(file):

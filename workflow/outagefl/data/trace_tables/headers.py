@@ -60,6 +60,9 @@ def _lists_times_without_names(table: Table, options: Options) -> bool:
     names = list(filter(None, table.names))
     if len(names) == 1:  # no separator was found, since no two rows have the same length
         names, *rows = (re.split(r"[,;|\s]+", re.sub(r" (?=\d\d:)", "T", " ".join(row))) for row in (names, *rows))
+    role = role_of(names[0]) if names else None
+    if role and role[0] == "time":  # rows are times, and the other names those of devices, such as 1,2,3,4
+        return False
     if all(map(is_time, names[1:])):
         rows += [names] if names else []
     elif max(map(len, rows), default=0) < max(len(names), len(table.names)) + 2:

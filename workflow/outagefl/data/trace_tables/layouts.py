@@ -7,7 +7,7 @@ import numpy as np
 
 from outagefl.data.tables.cells import Cells
 from outagefl.data.tables.delimited import TOP
-from outagefl.data.trace_tables import doubts, events, intervals, links, matrices, times
+from outagefl.data.trace_tables import doubts, events, intervals, link_names, links, matrices, times
 from outagefl.data.trace_tables.columns import PARTS, Columns
 from outagefl.data.trace_tables.names import is_index, is_vague_id, role_of
 from outagefl.data.trace_tables.spans import Spans
@@ -29,6 +29,7 @@ def read_spans(columns: Columns) -> Spans:
     layout = columns.options.layout or _layout(columns)
     if layout in LABELS and LABELS[layout] not in columns and _has_labels(columns):
         columns.candidates[LABELS[layout]] = [min(columns.left)]
+    link_names.require_no_link_names(columns, layout)
     options = columns.options
     if layout in LABELS and options.intervals == "offline":
         raise _unused(columns, layout, "intervals", options.intervals)

@@ -6,12 +6,11 @@ from itertools import chain, product
 
 import numpy as np
 
-from outagefl.data.recipes import unread_form
-from outagefl.data.trace import ONLINE
 from outagefl.data.trace_tables.columns import PARTS, Columns
 from outagefl.data.trace_tables.headers import TIME_ROLES
+from outagefl.data.trace_tables.link_advice import LOG_OF_LINKS, with_conversion
 from outagefl.data.trace_tables.names import is_vague_id, role_of, words
-from outagefl.data.trace_tables.states import NO_STATE, has_certain_sense, looked_up
+from outagefl.data.trace_tables.states import NO_STATE, looked_up
 from outagefl.errors import DataError
 
 Pair = tuple[int, int]  # two columns
@@ -171,39 +170,8 @@ def _refusal(columns: Columns, first: int, second: int) -> DataError:
         first, second = second, first
     one, other = table.label(first), table.label(second)
     problem = (
-        f"the columns {table.sample_of(first)} and {table.sample_of(second)} both name nodes, so this is a log of "
-        "links or contacts; a trace says when each device is online, and `links` sets how links fail. If each row is "
-        f"only about the first of them, set trace.device_column: {one} and trace.ignore_columns: {other}. Otherwise "
-        "each device needs rows of its own"
+        f"the columns {table.sample_of(first)} and {table.sample_of(second)} both name nodes, so this is "
+        f"{LOG_OF_LINKS}. If each row is only about the first of them, set trace.device_column: {one} and "
+        f"trace.ignore_columns: {other}"
     )
-    return unread_form(table.source, problem, *_conversion(columns, [one, other]))
-
-
-def _conversion(columns: Columns, ends: list[str]) -> list[str]:
-    """Return lines of pandas that make a trace in which a device is online while any of its links is up."""
-    table = columns.table
-    labels = list(map(table.label, range(len(table.names))))
-    header = "" if any(table.names) else f", names={labels}"
-    reading = [f"links = pd.read_csv(path, sep=None, engine='python', dtype=str{header})", f"ends = {ends}"]
-    both_ends = (
-        "table = pd.concat(links.drop(columns=ends).assign(device=links[end]) for end in ends)"
-        "  # online while in any contact"
-    )
-    if not (columns.has_states() and "state" in columns):
-        return [*reading, "# If some rows are about links that are down, leave them out here.", both_ends]
-    column = columns.candidates["state"][0]
-    cells = table.cells(column)
-    is_up = looked_up(cells, columns.options, labels[column]) == ONLINE
-    up = list(cells.text[is_up].unique()) if has_certain_sense(labels[column]) else []
-    reading.append(f"is_up = links.pop({labels[column]!r}).isin({up})  # list the values that mean that a link is up")
-    if "time" not in columns or columns.of_roles("end", "duration") - set(map(labels.index, ends)):
-        return [*reading, "links = links[is_up]", both_ends]
-    time = columns.candidates["time"][0]
-    parse = "to_numeric" if table.cells(time).match(r"[\d.]+").all() else "to_datetime"
-    return [
-        *reading,
-        f"links = links.assign(up=is_up.astype(float), when=pd.{parse}(links[{labels[time]!r}]))",
-        "held = links.pivot_table('up', ends, 'when', 'last').ffill(axis=1).fillna(0)",
-        "any_up = pd.concat([held.droplevel(0), held.droplevel(1)]).groupby(level=0).max()  # online while any is up",
-        f"table = any_up.rename_axis(index='device', columns={labels[time]!r}).stack().reset_index(name='online')",
-    ]
+    return with_conversion(columns, problem, (first, second))
