@@ -12,6 +12,7 @@ from outagefl.data.catalog import sources
 from outagefl.errors import ConfigError
 from outagefl.execution.cache import keys
 from outagefl.execution.cache.key_resolver import KeyResolver
+from outagefl.execution.cache.named_files import as_hashed
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.store.run_store import RunStore
 from outagefl.execution.training import train_job
@@ -41,7 +42,7 @@ def path_with(field, value, declarations="", stores=()):
 
 
 @pytest.mark.parametrize("field", SIGNATURES)
-@pytest.mark.parametrize("value", ["weights", "weights/shards/a.bin", ["x", {"path": "weights"}]])
+@pytest.mark.parametrize("value", ["weights", "weights/shards/a.bin", "weights/*/*.bin", ["x", {"path": "weights"}]])
 def test_other_content_gives_another_key_even_with_the_same_size_and_time(tmp_path, field, value):
     file = tmp_path / "weights/shards/a.bin"
     os.utime(file, ns=(1, 1))
@@ -61,6 +62,22 @@ def test_the_spelling_of_a_path_is_no_part_of_a_key(tmp_path, field):
     plan = Plan(sources(CONFIG / "sources.yaml", {}))
     assert len({plan.add_run(spec_with(field, [each])) for each in (*spellings, "copy.dat")}) == 1
     assert not [path for path in plan.inputs if "weights" in path]
+
+
+@pytest.mark.parametrize("pattern", ["weights/shards/*.bin", "**/?.bin", "weights/s*"])
+def test_a_pattern_counts_by_what_it_matches(tmp_path, pattern):
+    before = path_with("rule", pattern)
+    write(tmp_path, {"weights/other.txt": "", "results/runs/b.bin": ""})
+    assert path_with("rule", pattern) == before
+    assert path_with("rule", str(tmp_path / pattern)) == before
+    write(tmp_path, {"weights/shards/b.bin": ""})
+    assert path_with("rule", pattern) != before
+
+
+def test_a_pattern_without_matches_stays_a_text():
+    spec = spec_with("rule", "weights/*.npy")
+    assert as_hashed(spec) == spec
+    assert path_with("rule", "w*") != path_with("rule", "we*")
 
 
 def test_empty_folders_are_told_apart_by_their_names(tmp_path):
@@ -104,7 +121,7 @@ def test_names_and_links_count_but_hidden_files_do_not(tmp_path):
     assert len({*found, path_with("model", "weights")}) == 4
 
 
-@pytest.mark.parametrize("value", [".", "..", "/", "results", "", "a\0b", "x" * 5000])
+@pytest.mark.parametrize("value", [".", "..", "/", "results", "", "a\0b", "x" * 5000, "*", "**/new", "a\0/*"])
 def test_a_text_that_is_no_path_of_data_does_not_change_the_key(tmp_path, value):
     before = path_with("rule", value)
     write(tmp_path, {"results/runs/new": ""})

@@ -1,17 +1,20 @@
 """The part of a cache key that covers the files and folders which a component's options name, such as weights.
 
-Any text among the options of a plug-in counts if it is the path of something that exists, also within lists and
-mappings. If that is a coincidence, a run may be trained once too often, but no stale result is shown. Of the packaged
-components, only networks read files, and none reads a folder.
+Any text among the options of a plug-in counts if it is the path of something that exists, or a glob pattern that
+matches something, also within lists and mappings. If that is a coincidence, a run may be trained once too often, but
+no stale result is shown. Of the packaged components, only networks read files, and none reads a folder or a pattern.
 
 A key has the file's checksum in place of its path. Releases up to 0.4.0 hashed both, so their keys are computed from a
 ``Spelling``.
 """
 
+import glob
 import hashlib
 import os
+import re
 from collections.abc import Iterator, Mapping
 from functools import cache
+from itertools import takewhile
 from pathlib import Path
 from typing import Any
 
@@ -24,6 +27,7 @@ from outagefl.study.validation.declarations import declared_constant
 
 FILE = "file:"  # the prefix of an option whose file or folder is part of a key
 NO_FILES = hashlib.sha256(b"[]").hexdigest()  # the checksum of an empty folder
+WILDCARD = re.compile(r"[*?[]")
 
 # How an earlier release's run wrote the paths of its files, by today's path. Those that are left out were the same.
 Spelling = Mapping[str, str]
@@ -122,7 +126,36 @@ def _checksum_at(text: str, *, with_folders: bool) -> str:
         return _file_checksum(Path(path))
     if with_folders and os.path.isdir(path) and not _holds_results(Path(path)):
         return _folder_checksum(Path(path))
-    return ""
+    return _pattern_checksum(path) if with_folders and _may_be_pattern(path) else ""
+
+
+def _may_be_pattern(text: str) -> bool:
+    """Return whether a text has a wildcard and some name. A bare ``*`` or ``.*`` rather selects layers or columns."""
+    return bool(WILDCARD.search(text)) and any(map(str.isalnum, text)) and text.isprintable()
+
+
+def _pattern_checksum(pattern: str) -> str:
+    """Return the checksum of all that a glob pattern matches, or an empty string if it matches nothing.
+
+    The folder in which the pattern begins does not count. Results only count if it begins among them.
+    """
+    parts = Path(pattern).parts
+    fixed = list(takewhile(lambda part: not WILDCARD.search(part), parts))
+    folder = Path(*fixed)
+    rest = "/".join(parts[len(fixed) :])
+    results = (Path.cwd() / RESULTS).resolve()
+    begins_in_results = folder.resolve().is_relative_to(results)
+    contents = []
+    for name in sorted(glob.glob(rest, root_dir=folder, recursive=True)):
+        match = folder / name
+        is_result = Path(os.path.realpath(match)).is_relative_to(results) and not begins_in_results
+        if is_result or "__pycache__" in match.parts:
+            continue
+        if match.is_file():
+            contents.append((name, _file_checksum(match)))
+        elif match.is_dir() and not _holds_results(match):
+            contents.append((name, _folder_checksum(match)))
+    return hashlib.sha256(ascii([rest, contents]).encode()).hexdigest() if contents else ""
 
 
 def _holds_results(folder: Path) -> bool:
