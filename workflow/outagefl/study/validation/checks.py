@@ -3,6 +3,7 @@
 Pydantic validates against the models in ``study.formats.files`` and ``study.spec``.
 """
 
+import json
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from functools import lru_cache
@@ -11,7 +12,7 @@ from typing import Any
 import pydantic
 
 from outagefl import components, hooks
-from outagefl.errors import MistakesError, bad_value, require_known
+from outagefl.errors import Mistake, MistakeKind, MistakesError, bad_value, require_known
 from outagefl.study.spec import RUNS
 from outagefl.study.validation import sizes
 from outagefl.study.validation.declarations import components_of, value_at
@@ -29,10 +30,24 @@ def check(content: Any, name: str, where: str, *, partial: bool = False) -> None
         where: The file or the place in the configuration, with which each message begins.
         partial: Whether the content may lack required keys, as an overlay does.
     """
+    if name == "Choice":
+        _require_choice(content, where)
     if mistakes := find_mistakes(content, name, where, partial=partial):
         first, *others = mistakes
         advice = hooks.compatibility().old_format_advice(content, name)
         raise MistakesError(replace(first, message=first.message + advice), *others)
+
+
+def _require_choice(option: Any, where: str) -> None:
+    """Raise MistakesError if a rule's option is a mapping that is meant as its value, and not as candidates for it."""
+    if not isinstance(option, Mapping) or "kind" in option or "candidates" in option:
+        return
+    pairs = [list(pair) for pair in option.items()]
+    message = (
+        f"{where}: a rule's option cannot be a mapping, since a mapping there lists candidates to choose from; write "
+        f"it as a list of pairs, {json.dumps(pairs, default=str)}, and call dict() on that in the rule"
+    )
+    raise MistakesError(Mistake(message, MistakeKind.BAD_VALUE, where, subject=repr(option)))
 
 
 def violations(content: Any, name: str, where: str, *, partial: bool = False) -> Iterator[tuple[list[Any], str]]:
