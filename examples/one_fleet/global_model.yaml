@@ -4,7 +4,7 @@ overrides:
     setting: {evaluated: global}
     methods:
       fedswe_km: {server_learning_rate: 16, training: {learning_rate: 0.2}}
-      fedavg_active: {training: {learning_rate: 0.8}}
+      fedavg_active: {training: {learning_rate: 0.4}}
     experiments:
       main:
         title: The server rules, scored by their global models

@@ -66,15 +66,17 @@ study_settings:
       head_init: kaiming
     methods:
       fedavg_active:
-        rule: fedavg_active
-      fedswe:
+        rule:
+          kind: fedavg_active
+      fedswe_km:
         rule:
           kind: fedswe
-          k: 50
           innovation_clip: 0.5
+          k: 50
       dfedavg:
         engine: gossip
-        rule: dfedavg
+        rule:
+          kind: dfedavg
       sfg_cut:
         engine: gossip
         rule:
@@ -89,11 +91,11 @@ study_settings:
         engine: events
         rule:
           kind: dflaa
-          tau: 5
           beta: 0.05
           c_min: 0.1
           q_floor: 0.05
           update_on: reception
+          tau: 5
     seeds:
     - 500
     - 501
@@ -117,34 +119,18 @@ study_settings:
         title: A server, gossip and asynchronous gossip, tuned equally
         methods:
         - fedavg_active
-        - fedswe
+        - fedswe_km
         - dfedavg
         - sfg_cut
         - soft_dsgd
         - dflaa
         tune:
-          space:
-            training.learning_rate:
-              low: 0.025
-              high: 0.8
-            server_learning_rate:
-              low: 0.5
-              high: 32
-            rule.k:
-              low: 1
-              high: 200
-              step: 4
-            rule.margin:
-              low: 0.5
-              high: 8
-              min: 0.5
-            rule.tau:
-              low: 1.25
-              high: 20
-              step: 4
-          trials: 60
+          standard: true
           keep_untuned: false
+          curves: false
     styles:
+      fedswe_km:
+        label: FedSWE
       dfedavg:
         colour: '#56b4e9'
       sfg_cut:
