@@ -1,6 +1,7 @@
 """Each patch of Snakemake has its effect, and without it Snakemake still needs it.
 
-Those of the Slurm plug-in are in ``tests/unit/execution/slurm/test_slurm.py``.
+Those of the Slurm plug-in are in ``tests/unit/execution/slurm/test_slurm.py``, and those for other clusters in
+``test_other_clusters.py``.
 """
 
 import os

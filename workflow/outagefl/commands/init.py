@@ -47,6 +47,7 @@ def execute(arguments: argparse.Namespace) -> int:
             new.write_text(text, encoding="utf-8")
         show(f"wrote  {path}")
     show(f"The packaged studies and scales are in {packaged.CONFIG}.")
+    show(f"Profiles for PBS, LSF and SGE are in {packaged.ROOT / 'profiles'}.")
     show(
         f"Next: `outagefl doctor` and `reproduce`. On Slurm, edit the profile and add `--cores 1 --profile {PROFILE}`."
     )

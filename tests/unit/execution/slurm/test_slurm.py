@@ -13,11 +13,8 @@ import yaml
 from snakemake.iocontainers import ResourceList
 
 from outagefl.compat.slurm import notice_lost_jobs
-from outagefl.execution.cache.jobs import MissingEntries
-from outagefl.execution.cache.plan import checkpoint_file
 from outagefl.execution.slurm.executor import CHECKS, Executor
 
-RUN = "runs/study/a"
 POLICY = "Job violates accounting/QOS policy (job submit limit, size and/or time limits)"
 NEEDLESS = "the plug-in no longer needs this"
 PARTITIONS = {
@@ -61,7 +58,7 @@ class Slurm:
 
     def submit(self, rule="train", **resources):
         job = MagicMock(attempt=1, restart_times=3, output=["output"], wildcards=[])
-        job.configure_mock(name=rule, params={"runs": MissingEntries({RUN: {}})}, is_group=lambda: False)
+        job.configure_mock(name=rule, params={}, is_group=lambda: False)
         job._resources = ResourceList(fromdict={"runtime": 240, "mem_mb": 2000} | resources)
         type(job).resources = property(lambda _: job._resources)
         type(job).threads = property(lambda _: job._resources.get("_cores", 1))
@@ -236,27 +233,6 @@ def test_within_a_job_the_way_to_the_configuration_is_kept(slurm, monkeypatch):
     slurm.start()
     assert "SLURM_JOB_ID" not in os.environ
     assert "SLURM_CONF" in os.environ
-
-
-def test_only_attempts_without_progress_count(slurm):
-    def counts(files, retries=3):
-        job = slurm.submit()
-        job.restart_times = retries
-        for file, text in files.items():
-            file.parent.mkdir(parents=True, exist_ok=True)
-            file.write_text(text)
-        slurm.executor.handle_job_error(job)
-        return job.attempt == 1
-
-    slurm.start()
-    checkpoint = checkpoint_file(Path("results"), RUN)
-    assert counts({})
-    assert counts({checkpoint: "damaged"})
-    assert not counts({checkpoint: 'digest\n{"round": 4}\n'})
-    assert counts({checkpoint: 'digest\n{"round": 4}\n'})
-    assert counts({checkpoint: 'digest\n{"round": 5}\n'}, retries=0)
-    assert not counts({Path("results", RUN, name): "" for name in ("metrics.parquet", "run.json")})
-    assert counts({})
 
 
 @pytest.mark.parametrize("kind", [plugin.Executor, Executor])

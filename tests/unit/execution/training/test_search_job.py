@@ -11,7 +11,7 @@ from outagefl.data.datasets import digits
 from outagefl.errors import TrainingError
 from outagefl.execution.cache.jobs import manifest, plan_jobs
 from outagefl.execution.cache.plan import is_finished, make_input
-from outagefl.execution.slurm.job_progress import saved_rounds
+from outagefl.execution.orchestration.job_progress import saved_rounds
 from outagefl.execution.training.search_job import progress, run_search
 from outagefl.execution.training.train_job import train_missing
 from outagefl.study import tuning
@@ -81,7 +81,7 @@ def test_an_interrupted_search_and_a_larger_budget_go_on_from_the_cached_trials(
     with pytest.raises(KeyboardInterrupt):
         run_search(search, tmp_path, partial(train, most=1))
     assert progress(path, search, tmp_path).left(tmp_path) == 30 - 3
-    assert saved_rounds(on_cluster, tmp_path)[trained[0]] > before[trained[0]]  # so Slurm grants another attempt
+    assert saved_rounds(on_cluster, tmp_path)[trained[0]] > before[trained[0]]  # so a cluster grants another attempt
 
     assert run_search(search, tmp_path, train) == reference
     assert short["runs"] + trained == reference["runs"]

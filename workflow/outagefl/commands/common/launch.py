@@ -24,6 +24,7 @@ from outagefl.commands.estimate import count_cores
 from outagefl.errors import OutageflError
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.orchestration import events
+from outagefl.execution.orchestration.shared_files import require_shared_files
 from outagefl.execution.project import Project
 from outagefl.live import View, follow
 
@@ -215,6 +216,8 @@ def prepare(arguments: argparse.Namespace) -> Launch:
         options += ["--profile", arguments.profile]
     if options:
         snakemake_args = _parse_snakemake_options(options)
+        # The Snakefile checks this too, but Snakemake would first ask for a storage plug-in that is not installed.
+        require_shared_files(snakemake_args.executor or "local", snakemake_args)
         arguments.configfile = [
             *(Path(file).absolute() for file in snakemake_args.configfile or []),
             *arguments.configfile,

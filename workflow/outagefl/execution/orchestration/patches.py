@@ -20,6 +20,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from packaging.specifiers import SpecifierSet
+from snakemake.api import DAGApi
 from snakemake.benchmark import benchmarked
 from snakemake.io import IOFile
 from snakemake.jobs import Job
@@ -27,7 +28,7 @@ from snakemake.scheduling.job_scheduler import JobScheduler
 from snakemake.script import PythonScript
 from snakemake.shell import shell
 
-from outagefl.execution.orchestration import fork_server
+from outagefl.execution.orchestration import attempts, fork_server
 
 # The tested releases. Their later patch releases are supported too, as in pyproject.toml.
 VERSIONS = {
@@ -83,6 +84,22 @@ def inherit_resources(workflow: Any) -> None:
         for whole, parts in SPLIT.items():
             for part in parts if name.endswith(whole) else ():  # a module's rules may have a prefix
                 resources.setdefault(name.removesuffix(whole) + part, resources[name])
+
+
+def before_execution(workflow: Any, action: Callable[[str, Any], None]) -> None:
+    """Call ``action`` with the name and the settings of the user's executor, before Snakemake checks them.
+
+    A Snakefile is not told the executor, and in a dry run the workflow never learns it. Without this patch, Snakemake
+    asks for a storage provider wherever no file system is shared, although the workflow cannot use one.
+    """
+    execute = DAGApi.execute_workflow
+
+    def execute_workflow(api: Any, executor: str = "local", *arguments: Any, **options: Any) -> Any:
+        if api.workflow_api._workflow is workflow:  # a program may run other workflows too
+            action(executor, options.get("executor_settings"))
+        return execute(api, executor, *arguments, **options)
+
+    DAGApi.execute_workflow = execute_workflow
 
 
 def before_dag(workflow: Any, action: Callable[[], None]) -> None:
@@ -180,12 +197,33 @@ def _is_plain(script: Any) -> bool:
 def extend_slurm(workflow: Any) -> None:
     """Replace the Slurm plug-in's executor by our subclass. Profiles still name ``slurm`` and its settings.
 
-    Without this patch, a full queue uses up a job's retries within seconds, the workflow waits forever for a lost job,
-    and an attempt that made progress counts as a failure. See ``execution/slurm/executor.py``.
+    Without this patch, a full queue uses up a job's retries within seconds, and the workflow waits forever for a lost
+    job. See ``execution/slurm/executor.py``.
     """
     from outagefl.execution.slurm.executor import Executor  # noqa: PLC0415 (the import queries Slurm)
 
     workflow.executor_plugin.executor = Executor
+
+
+def retry_after_progress(workflow: Any, root: Path) -> None:
+    """Extend the executor, whichever it is, so that an attempt that made progress does not count (``attempts``).
+
+    ``retries`` is a fixed number. Without this patch, a run that needs more time limits than that never finishes.
+    """
+    plugin = workflow.executor_plugin
+    plugin.executor = attempts.counting_only_stalled_attempts(plugin.executor, root)
+
+
+def locate_status_command(workflow: Any) -> None:
+    """Give the executor ``cluster-generic`` the absolute path of a profile's status script.
+
+    Snakemake finds the script relative to the folder in which it starts. Without this patch, the script is not found
+    once ``--directory`` has changed that folder, as it does in ``outagefl doctor``.
+    """
+    settings = workflow.executor_settings
+    script = os.path.join(workflow.rundir, settings.status_cmd or "")
+    if os.path.isfile(script):
+        settings.status_cmd = shlex.quote(script)
 
 
 def keep_slurm_conf() -> None:

@@ -25,6 +25,7 @@ from outagefl.execution.orchestration.input_summary_logger import InputSummaryLo
 from outagefl.execution.orchestration.job_log import format_error, repeat_failures, repeat_warnings
 from outagefl.execution.orchestration.pipeline import Pipeline, remove_leftovers
 from outagefl.execution.orchestration.results_lock import lock_results
+from outagefl.execution.orchestration.shared_files import require_shared_files
 from outagefl.execution.project import RESULTS, SNAPSHOTS, Project
 from outagefl.execution.provenance.report_snapshots import snapshot_replaced_report
 from outagefl.execution.store.run_store import RunStore
@@ -89,7 +90,30 @@ def start(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     ):
         _note(note)
     events.publish(workflow, logger)
+    patches.before_execution(workflow, partial(_check_executor, workflow))
     patches.before_dag(workflow, partial(_before_dag, workflow, project, pipeline))
+
+
+def _check_executor(workflow: Any, executor: str, settings: Any) -> None:
+    """Refuse the settings of an executor that cannot work, and warn of those that fail for long jobs."""
+    with exit_on_user_error():
+        require_shared_files(executor, workflow.storage_settings)
+        if executor == "slurm" and settings:
+            _refuse_arrays(settings)
+    if executor == "cluster-generic" and settings and not settings.status_cmd:
+        _note(
+            "without cluster-generic-status-cmd, the workflow waits forever for a job that the scheduler kills at its "
+            'time limit; start from a packaged profile (docs/how_to/cluster.md, "Other clusters")'
+        )
+
+
+def _refuse_arrays(settings: Any) -> None:
+    """Reject job arrays. The Slurm plug-in drops jobs that do not fill an array, and Snakemake then waits forever."""
+    if settings.array_jobs:
+        raise ConfigError(
+            f"slurm-array-jobs: {settings.array_jobs}: job arrays hang in Snakemake's Slurm plug-in; remove the option "
+            "(where a cluster limits submissions, jobs wait for their turn)"
+        )
 
 
 def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
@@ -97,7 +121,6 @@ def _before_dag(workflow: Any, project: Project, pipeline: Pipeline) -> None:
         _check_targets(workflow, project, pipeline)
         if project.config.offline:  # after the targets, because a misspelt one selects the whole scale
             require_sources(pipeline.plan, RESULTS)
-        _refuse_arrays(workflow)
         for path in sorted(RunStore.at(RESULTS).finished(pipeline.plan.runs)):
             require_stored_as(path, pipeline.plan.runs[path].spec, RESULTS)
         copied = reuse.outdated_entries(pipeline.plan, RESULTS)
@@ -122,16 +145,6 @@ def _check_targets(workflow: Any, project: Project, pipeline: Pipeline) -> None:
             raise ConfigError(unknown("result", target, files, list_valid=False))  # there may be hundreds
 
 
-def _refuse_arrays(workflow: Any) -> None:
-    """Reject job arrays. The Slurm plug-in drops jobs that do not fill an array, and Snakemake then waits forever."""
-    settings = workflow.executor_settings
-    if type(settings).__module__ == "snakemake_executor_plugin_slurm" and settings.array_jobs:
-        raise ConfigError(
-            f"slurm-array-jobs: {settings.array_jobs}: job arrays hang in Snakemake's Slurm plug-in; remove the option "
-            "(where a cluster limits submissions, jobs wait for their turn)"
-        )
-
-
 def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
     if workflow.local_exec:
         _respect_quota(workflow)
@@ -147,6 +160,9 @@ def _prepare_jobs(workflow: Any, project: Project, pipeline: Pipeline) -> None:
         patches.run_locally({manifest(name) for name, job in pipeline.jobs.by_name.items() if not job.missing})
         if workflow.executor_plugin.name == "slurm":
             patches.extend_slurm(workflow)
+        elif workflow.executor_plugin.name == "cluster-generic":
+            patches.locate_status_command(workflow)
+        patches.retry_after_progress(workflow, RESULTS)
     os.environ.update(OUTAGEFL_LATENCY_WAIT=str(workflow.execution_settings.latency_wait))
     if snapshot_note := snapshot_replaced_report(RESULTS, project.scale, pipeline.plan, list(pipeline.steps.values())):
         _note(snapshot_note)

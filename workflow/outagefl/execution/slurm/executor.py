@@ -1,4 +1,4 @@
-"""A Slurm executor that waits for a full queue, ends lost jobs, and keeps retrying training that makes progress.
+"""A Slurm executor that waits for a full queue, ends lost jobs, and keeps requests within the limits of a partition.
 
 It extends the executor of Snakemake's plug-in, which has no settings for any of this.
 ``tests/unit/execution/slurm/test_slurm.py`` shows how the plug-in behaves on its own.
@@ -18,10 +18,8 @@ import snakemake_executor_plugin_slurm as plugin
 from snakemake.iocontainers import ResourceList
 from snakemake_executor_plugin_slurm.job_status_query import query_job_status
 
-from outagefl.execution.project import RESULTS
 from outagefl.execution.slurm import controller, requests
 from outagefl.execution.slurm.controller import FORGOTTEN, Limits, cluster_of
-from outagefl.execution.slurm.job_progress import saved_rounds
 
 # Temporary refusals of sbatch: a limit on submitted jobs, or a controller that is overloaded or unreachable. "Job
 # violates accounting/QOS policy" alone is not temporary, because it can also mean too much time or memory.
@@ -48,7 +46,6 @@ class Executor(plugin.Executor):  # type: ignore[misc]
         self._submitted_ids: set[str] = set()
         self._is_cancelled = False
         self._limits: dict[str, dict[str, Limits]] = {}  # by cluster and partition
-        self._rounds_before: dict[Any, dict[str, float]] = {}  # by job and run, before the latest attempt
         self._states: dict[str, str] | None = None  # by Slurm's job ID; None if Slurm did not answer
         self._checks_in_doubt: Counter[str] = Counter()
         self._printed_notes: set[str] = set()
@@ -69,7 +66,6 @@ class Executor(plugin.Executor):  # type: ignore[misc]
                 return
             try:
                 self._fit_resources(job)
-                self._rounds_before[job] = saved_rounds(job, RESULTS)
             except Exception as error:  # the thread pool would swallow it, and the job would never end
                 self._report_job_error_threadsafe(plugin.SubmittedJobInfo(job), str(error))
             else:
@@ -110,15 +106,6 @@ class Executor(plugin.Executor):  # type: ignore[misc]
         else:
             self._note(f"a job of {job.name} cannot be submitted; check your profile: {reason}")
             super()._report_job_error_threadsafe(job_info, msg)
-
-    def handle_job_error(self, job: Any) -> None:
-        """Do not count a failed attempt in which a run made progress. Snakemake decides on a retry right after this."""
-        super().handle_job_error(job)
-        before = self._rounds_before.pop(job, {})
-        after = saved_rounds(job, RESULTS)
-        if job.restart_times and any(after.get(run, 0) > saved for run, saved in before.items()):
-            self.logger.info(f"Job {job.jobid} has made progress, so this attempt does not count.")
-            job.attempt -= 1
 
     async def check_active_jobs(self, active_jobs: list[Any]) -> AsyncIterator[Any]:
         """Report the jobs that have ended and yield the others. Then submit the waiting jobs."""
