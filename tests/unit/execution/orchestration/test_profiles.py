@@ -1,5 +1,6 @@
 """The commands of the profiles for PBS, LSF and SGE, with stand-ins for the schedulers' programs."""
 
+import argparse
 import os
 import subprocess
 from pathlib import Path
@@ -9,6 +10,8 @@ import pytest
 from snakemake.profiles import ProfileConfigFileParser
 from snakemake.utils import format as snakemake_format
 
+from outagefl.commands.common.launch import add_launch, prepare
+from outagefl.commands.doctor_checks import dispatch
 from tests.paths import REPOSITORY
 
 PROFILES = REPOSITORY / "profiles"
@@ -89,3 +92,12 @@ def test_the_status_script_translates_the_schedulers_reply(scheduler, replies, s
     done = subprocess.run([setting(scheduler, "status-cmd"), "7"], capture_output=True, text=True, check=False)
     assert (done.stdout.strip(), done.returncode) == (state, 0 if state else 1)
     assert all(Path(f"{program}.call").read_text().endswith("7\n") for program in replies)
+
+
+def test_the_doctor_takes_a_profile_without_slurms_partitions():
+    Path("site").mkdir()
+    Path("site/config.yaml").write_text("jobs: 2")
+    parser = argparse.ArgumentParser()
+    add_launch(parser)
+    launch = prepare(parser.parse_args(["--offline", "--profile", "site"]))
+    assert list(dispatch._absolute_path_options(launch)) == []

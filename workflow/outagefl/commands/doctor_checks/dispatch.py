@@ -119,7 +119,8 @@ def run_workflow(launch: Launch, tiny: Project, folder: Path) -> int:
 def _absolute_path_options(launch: Launch) -> Iterator[str]:
     """Yield options with absolute paths for files that Snakemake would otherwise look for in the doctor's folder."""
     snakemake_args = vars(launch.parsed) if launch.parsed else {}
-    if partitions := snakemake_args.get("slurm_partition_config"):
+    partitions = snakemake_args.get("slurm_partition_config")
+    if isinstance(partitions, str | Path):  # a plug-in's option that is not given has a placeholder, and not None
         yield f"--slurm-partition-config={os.path.abspath(partitions)}"
     if snakemake_args.get("use_conda") or "conda" in map(str, snakemake_args.get("software_deployment_method") or ()):
         prefix = os.path.expandvars(os.path.expanduser(snakemake_args.get("conda_prefix") or ".snakemake/conda"))
