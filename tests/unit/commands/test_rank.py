@@ -433,7 +433,9 @@ def write_matrix_that_begins_late():
 
 def test_time_before_the_recording_is_no_outage_and_unknown_states_are_named(capsys):
     write_matrix_that_begins_late()
-    ranked = project("--trace", "late.npy", "--trace-option", "layout=times_by_devices", "--clients", "3", "--seeds", "2")
+    ranked = project(
+        "--trace", "late.npy", "--trace-option", "layout=times_by_devices", "--clients", "3", "--seeds", "2"
+    )
     study = ranked.settings["study_settings"]["fleet"]
     assert "online in 83.3 % of 30 slots, and unknown in 6.7 %" in study["title"]
     assert "6.7 % are unknown and count as offline" in study["caveats"]

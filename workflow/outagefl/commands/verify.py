@@ -52,7 +52,9 @@ def execute(arguments: argparse.Namespace) -> int:
             paths, found = check(folder)
             checked |= paths
             faults |= found
-        notes = [] if is_packed else [note for folder in folders for note in unfinished(folder)]
+        notes = []
+        if not is_packed:
+            notes = [note for folder in folders for note in unfinished(folder)]
         remedy = "Get a new copy of the archive from its source." if is_archive else REMEDY
         if not is_archive and is_recorded(root := folders[0].parent):
             faults = {str(root / path.removeprefix("results/")): fault for path, fault in faults.items()}

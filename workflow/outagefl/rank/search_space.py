@@ -27,12 +27,11 @@ def with_search(study: Mapping[str, Any], defaults: Mapping[str, Any], methods: 
     if not isinstance(experiment, Mapping) or not isinstance(experiment.get("tune"), Mapping):
         return dict(study)
     tune = experiment["tune"]
-    given = [
-        values
-        for space in (tune.get("space", {}), *tune.get("method_spaces", {}).values())
-        for values in space.values()
-    ]
-    if any(isinstance(values, list) for values in given) and not any(isinstance(each, Mapping) for each in given):
+    spaces = [tune.get("space", {}), *tune.get("method_spaces", {}).values()]
+    given = [values for space in spaces for values in space.values()]
+    has_list = any(isinstance(values, list) for values in given)
+    has_range = any(isinstance(values, Mapping) for values in given)
+    if has_list and not has_range:
         base: dict[str, Any] = {"space": {RATE: GRID}}
     else:
         factors = experiment.get("factors", {})
