@@ -18,6 +18,12 @@ def test_each_group_begins_with_the_best_method_that_is_behind_the_earlier_leade
     assert groups(scores([80, 80, 75, 75, 75, 60])).to_dict() == {"m0": 1, "m1": 1, "m2": 2, "m3": 2, "m4": 2, "m5": 3}
 
 
+def test_a_method_whose_runs_scatter_widely_does_not_pass_a_better_one():
+    table = scores([80, 77, 76])
+    table["m2"] += [20, -20] * 5
+    assert groups(table).to_dict() == {"m0": 1, "m1": 2, "m2": 2}
+
+
 def test_many_equal_methods_are_rarely_split():
     splits = [groups(scores([70] * 8, seed=seed)).max() > 1 for seed in range(40)]
     assert sum(splits) <= 4

@@ -11,9 +11,10 @@ from outagefl.analysis.stats.effects import ALPHA, holm, p_nonzero
 def groups(scores: pd.DataFrame, score: Score = ACCURACY) -> pd.Series:
     """Return the number of each method's group, from 1.
 
-    All pairs of methods get a paired t-test, and these tests are Holm-corrected together. Group 1 is the best method
-    with all that are not significantly behind it. The best of the others begins group 2, and so on. So a method is
-    significantly behind the first of each earlier group, but not necessarily behind its other members.
+    All pairs of methods get a paired t-test, and these tests are Holm-corrected together. Down the ranking, a new
+    group begins with each method that is significantly behind the best of the current group. So groups follow the
+    order of the scores, and a method does not reach a better group because its runs scatter widely. Neighbours in
+    different groups need not differ significantly.
 
     Args:
         scores: One row per seed and one column per method, the best first.
@@ -24,11 +25,9 @@ def groups(scores: pd.DataFrame, score: Score = ACCURACY) -> pd.Series:
     corrected = holm([p_nonzero(each) for each in differences])
     separated = {pair for pair, p in zip(pairs, corrected, strict=True) if p < ALPHA}
     numbers: dict[str, int] = {}
-    waiting = list(scores.columns)
-    number = 0
-    while waiting:
-        number += 1
-        leader = waiting[0]
-        numbers |= {method: number for method in waiting if (leader, method) not in separated}
-        waiting = [method for method in waiting if method not in numbers]
-    return pd.Series(numbers).reindex(scores.columns)
+    number, leader = 1, scores.columns[0]
+    for method in scores.columns:
+        if (leader, method) in separated:
+            number, leader = number + 1, method
+        numbers[method] = number
+    return pd.Series(numbers)

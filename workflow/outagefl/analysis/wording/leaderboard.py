@@ -43,7 +43,11 @@ def caveats(tidy: pd.DataFrame) -> Iterator[str]:
         )
     rising = tidy[tidy["rising"].astype(bool)]
     if len(rising):
-        yield f"{score.title} is still {score.rising} for {_named(rising, tidy)}, so more rounds may change the order."
+        where = " in at least one setting" if tidy["setting"].nunique() > 1 else ""
+        yield (
+            f"{score.title} is still {score.rising} for {_named(rising, tidy)}{where}, so more rounds may change "
+            "the order."
+        )
     diverged = tidy[tidy["diverged"] > 0]
     if len(diverged):
         yield f"Some runs of {_named(diverged, tidy)} diverged, and are scored at {score.diverged_level}."
@@ -53,4 +57,5 @@ def _named(rows: pd.DataFrame, tidy: pd.DataFrame) -> str:
     labels = rows["label"].unique()
     if len(labels) <= MOST_NAMED:
         return listing(labels)
-    return f"{len(labels)} of the {tidy['method'].nunique()} methods"
+    total = tidy["method"].nunique()
+    return f"all {total} methods" if len(labels) == total else f"{len(labels)} of the {total} methods"

@@ -119,9 +119,8 @@ def _table(methods: RankedMethods, width: int) -> Iterator[str]:
 def _leaderboard(tidy: pd.DataFrame, width: int) -> Iterator[str]:
     shown = for_readers(tidy)
     score = score_of(tidy)
-    yield from _indented(
-        f"{score.heading}, as the mean of {leaderboard.count_seeds(tidy)}. {leaderboard.GROUPS}", width
-    )
+    caption = f"Each value is the mean {score.heading} of {leaderboard.count_seeds(tidy)}. {leaderboard.GROUPS}"
+    yield from _indented(caption, width)
     headings, *rows = shown.droplevel(0).to_string().splitlines()
     yield f"    {headings}"
     engines = shown.index.get_level_values(0)
