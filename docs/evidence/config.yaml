@@ -29,13 +29,6 @@ overrides:
         analysis:
           baseline:
           - fedau
-  dflaa:
-    experiments:
-      nodes:
-        factors:
-          task:
-          - emnist
-          - emnist_40
 plugins: []
 scale: paper
 studies:
@@ -8769,7 +8762,6 @@ only:
 - sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
 - sfg/table_3:cifar10:availability=hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
 - sfg/table_3:cifar100:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg_cut
-- dflaa/figure_6:emnist
 - fedswe/dynamics:method=fedau
 - fedswe/dynamics:method=fedau+fedswe_km
 - fedswe/dynamics
@@ -8780,6 +8772,7 @@ only:
 - dflaa/table_5
 - dflaa/ablation:emnist
 - dflaa/ablation_unequal:emnist
+- dflaa/figure_6:emnist
 left_out:
 - dflaa/loss
 - dflaa/protocols
