@@ -3,7 +3,11 @@ site_name: outagefl
 site_description: Reruns federated-learning papers about unreliable clients and links
 docs_dir: site/pages # links to the repository's folders
 exclude_docs: __pycache__/
-not_in_nav:
+not_in_nav: /examples/
+site_dir: site/html
+use_directory_urls: false # so that pages open from a folder, too
+
+nav:
   - Start: [README.md, docs/tutorials/first_run.md, docs/reference/glossary.md]
   - Results:
       - docs/results/README.md
