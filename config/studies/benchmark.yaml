@@ -36,7 +36,7 @@ presets:
 styles:
   random_phones: {label: Phones assigned at random}
   tied_phones: {label: Phones tied to the data}
-  lossy_links: {label: Links lose 30 %}
+  lossy_links: {label: Gossip links lose 30 %}
 
 # Every packaged rule that is a published method, with the variants in the main table of its paper. Three cannot take part.
 # FedAvg (known p) needs probabilities, which a trace does not have. FedBuff equals FedAvg unless updates arrive late.

@@ -143,6 +143,8 @@ def test_no_reference_is_trained_without_the_table_of_outage_costs():
 def test_rounds_that_end_before_the_trace_are_pointed_out(capsys):
     project("--methods", "mifa,fedau")
     assert "only the start" not in " ".join(capsys.readouterr().out.split())
+    project("--methods", "mifa,fedau", "--rounds", "479")
+    assert "only the start" not in " ".join(capsys.readouterr().out.split())
     project("--methods", "mifa,fedau", "--rounds", "4")
     assert "The 4 rounds see only the start of the " in " ".join(capsys.readouterr().out.split())
 
@@ -390,7 +392,7 @@ def test_a_rule_of_ones_own_is_ranked_and_the_stored_results_open_without_it():
     ]
     assert [page.index(each) for each in on_page] == sorted(page.index(each) for each in on_page)
     table = ranking.read_ranking(Path("results/rank-my/fleet/rules/tables/ranking.csv")).set_index("method")
-    parameters = 65 * 64 + 65 * 10
+    parameters = 64 * 64 + 2 * 64 + 65 * 10  # the hidden layer, its normalisation, and the output layer
     assert table.loc["mine", "server_bytes"] == 4 * parameters * (1 + 4)
 
 
@@ -410,6 +412,7 @@ def test_the_recommendation_states_every_setting_and_its_recipe_gives_the_stated
     # Both devices are online in these rounds, so the two rules are the same.
     assert printed.index("This task does not separate the rules") < printed.index("accuracy (%)")
     assert page.index("This task does not separate the rules") < page.index("ecommendation:")
+    assert "Try --seeds 10 first." in printed
     assert "add --dataset fashion_mnist --clients 100" in printed
 
     stated, command = re.search(r"and gives ([\d.]+) %: outagefl (reproduce .*config\.yaml)", printed).groups()

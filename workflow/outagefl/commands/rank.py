@@ -72,7 +72,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     add("--rule", type=Path, action="append", default=[], metavar="FILE", help="a file with your rule; may be repeated")
     add("--methods", metavar="A,B", default="", help="rank only these methods and those of --rule")
     add("--clients", type=_several, metavar="N", help="the number of clients, each following a device; default: 50")
-    add("--rounds", type=_several, metavar="N", help="the number of rounds; default: one for each slot of the trace")
+    add("--rounds", type=_several, metavar="N", help="the number of rounds; default: the trace's slots, in whole days")
     add("--seeds", type=_several, metavar="N", help="the number of paired runs of each tuned rule; default: 12")
     add("--target", type=positive, metavar="SCORE", help="the score to reach; default: a tenth worse than the best")
     add("--changes", type=Path, metavar="FILE", help="a YAML file that overrides study keys, such as the search space")

@@ -6,6 +6,8 @@ from typing import Any
 from outagefl.execution.replayed_trace import ReplayedTrace
 from outagefl.study.lookup import get_dotted
 
+NEARLY_ALL = 0.85  # of a trace's slots; rounding the rounds to whole days may leave out a few
+
 
 def describe_trace(fleet: ReplayedTrace) -> str:
     """Summarise the replayed part of the trace, such as ``500 of 723 devices, online in 10.5 % of 193 slots``."""
@@ -58,5 +60,5 @@ def _rounds(fleet: ReplayedTrace, setting: Mapping[str, Any]) -> Iterator[str]:
             yield f"The trace is followed in simulated seconds, and a round starts at most every {interval:,g} s."
         else:
             yield "The trace is followed in simulated seconds, so short rounds see only its first slots."
-    elif setting["rounds"] < fleet.slots:
+    elif setting["rounds"] < NEARLY_ALL * fleet.slots:
         yield f"The {setting['rounds']:,} rounds see only the start of the {fleet.slots:,} slots; raise --rounds."

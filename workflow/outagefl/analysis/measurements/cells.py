@@ -134,6 +134,8 @@ class CellFinder:
 
     def __init__(self, study: str, full: StudyContent, experiments: Iterable[PlannedExperiment] = ()) -> None:
         self._full = {name: FullExperiment(study, name, full) for name in full["experiments"]}
+        leaderboards = [result for result in full.get("results", {}).values() if result.get("leaderboard")]
+        self._in_leaderboard = {name for each in leaderboards for name in NamedResult.model_validate(each).experiments}
         self._by_training: dict[str, dict[int, str]] = {}
         self._by_place: dict[str, dict[int, str]] = {}
         self._own_seeds: dict[str, set[int]] = {}
@@ -147,7 +149,8 @@ class CellFinder:
         """Return the cells of a result, each with its runs in the order of their seeds."""
         cells: list[Cell] = []
         for name in result.experiments:
-            declared = self._full[name].tuned_members if result.leaderboard else self._full[name].members
+            is_tuned = result.leaderboard or (result.differences and name in self._in_leaderboard)
+            declared = self._full[name].tuned_members if is_tuned else self._full[name].members
             members = [each for each in declared if result.shows(each.factors, each.method)]
             if order := result.methods:
                 settings = list(dict.fromkeys(tuple(each.factors.values()) for each in members))

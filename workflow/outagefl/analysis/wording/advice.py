@@ -16,6 +16,7 @@ from outagefl.data.trace import DAY
 from outagefl.study.display import counted
 
 BENCHMARK_FLAGS = "--dataset fashion_mnist --clients 100"  # with these, `outagefl rank` has the benchmark's task
+AMPLE_SEEDS = 10  # as in the benchmark; with fewer, ties may come from the seeds and not from the task
 NOTABLE_LOST = 1  # % of the selected clients
 NOTABLE_COST = 2  # points; outages that surely cost more than this get advice of their own
 
@@ -41,12 +42,15 @@ def describe_ties(tidy: pd.DataFrame) -> list[str]:
         if tied.empty or 2 * len(tied) < len(others):
             continue
         which = f"{len(tied)} of the {len(others)} other rules are" if len(tied) > 1 else f"{join_labels(tied)} is"
+        seeds = counted(str(int(best["n"])), "seeds")
         text = (
-            f"This task does not separate the rules. With {counted(str(int(best['n'])), 'seeds')}, {which} not "
-            f"significantly behind the best, {best['label']}."
+            f"This task does not separate the rules with {seeds}: {which} not significantly behind the best, "
+            f"{best['label']}."
         )
+        if best["n"] < AMPLE_SEEDS:
+            text += f" Try --seeds {AMPLE_SEEDS} first."
         if best.get("dataset") == "digits":
-            text += f" The digits are too easy, so rank the rules on the benchmark's task: add {BENCHMARK_FLAGS}."
+            text += f" The digits are easy. To rank the rules on the benchmark's harder task, add {BENCHMARK_FLAGS}."
         warnings.append(f"{name}: {text}" if settings.ngroups > 1 else text)
     return warnings
 

@@ -11,7 +11,7 @@ from outagefl.study.display import counted
 ENGINES = {"server": "Server", "gossip": "Synchronous gossip", "events": "Asynchronous gossip"}
 GROUPS = (
     "The number in brackets is the group: no method is significantly behind the best of its group (paired t-tests, "
-    "Holm-corrected for all pairs)."
+    "Holm-corrected for all pairs). Methods in different groups need not differ significantly."
 )
 ADDED = " (added)"
 MOST_NAMED = 6  # a note counts more methods than this, in place of naming them

@@ -439,6 +439,6 @@ def require_sources(plan: Plan, root: Path) -> None:
         files = "; ".join(missing)
         raise DataError(
             f"config: offline: true forbids downloading the missing files ({files}); put the files there (their URLs "
-            "are in config/sources.yaml), set the key `local` for these sources to copies you have (forms: "
-            "docs/reference/data.md), or set offline to false"
+            "are in config/sources.yaml), give copies that you have with --local SOURCE=PATH or the key `local` "
+            "(forms: docs/reference/data.md), or set offline to false"
         )
