@@ -62,7 +62,8 @@ def _reference(title: str, group: list[Row], rows: list[Row]) -> str:
     anchor = title.lower().replace(" ", "-")
     if set(group) <= set(rows):
         return f"the [{title.lower()}](#{anchor})"
-    return ", ".join(f"[`{usage.split()[0]}`](#{anchor})" for usage, meaning in group if (usage, meaning) in rows)
+    usages = " ".join(usage for usage, meaning in group if (usage, meaning) in rows)
+    return ", ".join(f"[`{flag}`](#{anchor})" for flag in re.findall(r"--[\w-]+", usages))
 
 
 def _shared_rows() -> dict[str, list[Row]]:

@@ -4,6 +4,7 @@ import os
 import signal
 import subprocess
 import sys
+from contextlib import suppress
 
 import psutil
 
@@ -40,7 +41,9 @@ def test_a_killed_snakemake_is_named(project):
     process = subprocess.Popen(command, cwd=project.root, env=environment, stderr=subprocess.PIPE, text=True)
 
     def snakemakes():
-        return [child for child in psutil.Process(process.pid).children() if "snakemake" in child.cmdline()]
+        with suppress(psutil.NoSuchProcess):  # a short-lived child has just ended
+            return [child for child in psutil.Process(process.pid).children() if "snakemake" in child.cmdline()]
+        return []
 
     wait_for(snakemakes)
     snakemakes()[0].send_signal(signal.SIGKILL)

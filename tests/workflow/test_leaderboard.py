@@ -123,6 +123,7 @@ def test_an_added_rule_is_tuned_like_the_others_and_is_all_that_trains(first):
     assert own["tuned"].str.contains("rule rounds").all()
     assert set(table["budget"]) == {3}
     assert "Half life (added)" in printed
+    assert "Gain of" not in printed
     differences = pd.read_csv(folder / "results/quick/small/table_differences.csv")
     against_fedavg = differences[differences["baseline"] == "fedavg_active"]
     gains = own["accuracy"].to_numpy() - table.loc[table["method"] == "fedavg_active", "accuracy"].to_numpy()

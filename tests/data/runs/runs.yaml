@@ -156,6 +156,7 @@ components:
   local: {<<: *dense_gossip, rule: {kind: local}, availability: {kind: smartphone, drop_never_online: true}}
   metropolis: {<<: *dense_gossip, rule: {kind: metropolis}, topology: {kind: barabasi_albert, attachments: 2}, availability: {kind: always}}
   sfg: {<<: *dense_gossip, rule: {kind: sfg, gamma: 0.5}, availability: {kind: coupled, of: *markov, coupling: 1, communities: {kind: fluid, count: 2}}}
+  tied: {<<: *dense_gossip, availability: {kind: tied, of: *markov}}
   sfg_paper:                    # the setting of the SFG paper
     <<: *dense_gossip
     model: {kind: cnn, channels: [4], hidden: [8], kernel: 5, padding: 0}

@@ -86,7 +86,7 @@ def test_the_scale_repeats_the_recorded_runs(folder):
     for (study, name), _ in pd.read_csv(folder / "scores.csv").groupby(["study", "experiment"]):
         then = recorded["study_settings"][study]
         assert then["title"] == today[study]["title"]  # or reports would not quote it
-        specs = [run.spec for run in experiment_runs(study, then, name)]
+        specs = [as_recorded(run.spec) for run in experiment_runs(study, then, name)]
         assert [as_recorded(run.spec) for run in experiment_runs(study, today[study], name)] == specs
 
 

@@ -30,6 +30,6 @@ def test_a_section_and_those_it_links_to_have_the_flags_of_the_help(
     read = [own, "flags-of-every-command", *re.findall(r"\w\]\(#([\w-]+)\)", sections[own])]
     arguments = " ".join(re.findall(r"^\| `(.*?)` \|", "\n".join(sections[each] for each in read), re.MULTILINE))
     for flag, section in re.findall(r"\[`(--[\w-]+)`\]\(#([\w-]+)\)", sections[own]):
-        assert f"| `{flag} " in sections[section]
+        assert re.search(rf"^\| `[^`]*{flag}[ ,`]", sections[section], re.MULTILINE)
         arguments += f" {flag}"
     assert set(re.findall(r"--[\w-]+", arguments)) == set(re.findall(r"--[\w-]+", usage))

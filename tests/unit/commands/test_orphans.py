@@ -125,7 +125,7 @@ def test_every_study_and_scale_is_planned_with_the_settings_given(tmp_path, monk
     for scale in ("laptop", "workstation", "full_cpu", "paper"):
         Path(f"config/scales/{scale}.yaml").write_bytes(Path("config/scales/quick.yaml").read_bytes())
     wanted = orphans.planned_paths({"studies": ["sfg"], "overrides": {"sfg": {"seeds": 3}}}, Path("config"))
-    studies = ["sfg", "dflaa", "fedswe"]
+    studies = ["sfg", "dflaa", "fedswe", "benchmark"]
     plan = plan_of(main_config(studies=studies, overrides={"sfg": {"seeds": 3}}))
     assert wanted == {*plan.runs, *plan.inputs, *plan.choices}
 

@@ -32,7 +32,8 @@ def test_every_part_of_the_simulator_is_in_a_recorded_run():
     others = {name for name in revisions.table("current") if name.startswith("outagefl.simulation")} - covered
     # These need other data than the digits, and have tests of their own. The search has its own recorded trials.
     with_other_data = {"resnet18", "torchvision", "lstm", "by_writer", "by_user", "regression", "next_token"}
-    assert {name.rpartition(".")[2] for name in others} == {*with_other_data, "range_search"}
+    # The doubts about a scenario are only warnings.
+    assert {name.rpartition(".")[2] for name in others} == {*with_other_data, "range_search", "doubts"}
 
 
 @pytest.mark.parametrize("name", EVERY_RUN)

@@ -112,8 +112,9 @@ def selection_lines(results: Path, only: Iterable[str]) -> Iterator[str]:
         is_computed_table = not names and entry.state == COMPUTED and entry.file.endswith(".csv")
         if entry.is_written and (entry.trained or is_computed_table or entry in named):
             yield f"{results / entry.file}: {entry.label}, {entry.describe_state()}"
-            declaration = studies.get(entry.study, {}).get("results", {}).get(entry.name, {})
-            if entry.trained and declaration.get("differences"):
+            declared = studies.get(entry.study, {}).get("results", {})
+            is_in_summary = any(each.get("leaderboard") for each in declared.values())  # which shows the added rows
+            if entry.trained and declared.get(entry.name, {}).get("differences") and not is_in_summary:
                 yield from _gains(results / entry.file, styles_of(studies.values()))
 
 

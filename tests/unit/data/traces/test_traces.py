@@ -18,6 +18,7 @@ from outagefl.errors import DataError, InputError
 from outagefl.simulation.scenario import inputs
 from outagefl.simulation.scenario.availability import smartphone
 from outagefl.simulation.scenario.availability import trace as follow
+from outagefl.simulation.scenario.contracts import doubts
 from tests.support.trace_statistics import PUBLISHED, assert_near
 
 # --- Files ---
@@ -267,16 +268,16 @@ def test_a_part_of_a_trace_in_which_no_device_is_online_is_refused(tmp_path, bus
         assert online(tmp_path / "t.npz", rounds=8, **options).any()
 
 
-def test_clients_that_are_offline_by_chance_are_followed_with_a_message(tmp_path, caplog):
+def test_clients_that_are_offline_by_chance_are_followed_with_a_message(tmp_path):
     state = np.zeros((4, 50), np.int8)
     state[:, 0] = ONLINE
     traces.save(tmp_path / "t.npz", Trace(state, 30, None, {}))
     settings = {"kind": "trace", "trace": {"kind": "flash_matrix"}, "replacement": "never", **PLAIN}
     for clients, told in ((1, True), (50, False)):
-        caplog.clear()
         spec = {"availability": settings, "rounds": 4, "clients": clients, "seed": 0}
         inputs.create_availability(spec, {"trace": tmp_path / "t.npz"}, tmp_path / "a.npz")
-        assert ("nobody is online" in caplog.text and "4 rounds" in caplog.text) is told
+        found = doubts.of_availability(inputs.load_array(tmp_path / "a.npz"))
+        assert any("nobody is online" in doubt.text for doubt in found) is told
         assert inputs.load_array(tmp_path / "a.npz").any() is not told
 
 

@@ -24,7 +24,7 @@ from outagefl.errors import (
     require_known,
 )
 from outagefl.study import expand
-from outagefl.study.config import complete_study, load, read_yaml
+from outagefl.study.config import complete_study, load, read_yaml, with_standard_methods
 from outagefl.study.defaults import with_round_defaults, with_run_defaults
 from outagefl.study.engines import check_engines, engine_of, engines_of
 from outagefl.study.folders import StudyLocator
@@ -109,6 +109,7 @@ class Mistakes:
     def _complete_valid_part(self, study: dict[str, Any], where: str) -> dict[str, Any]:
         """Record and remove a study's invalid keys, and complete the rest; raise ConfigError if it is then unusable."""
         study = hooks.compatibility().upgrade_study(coerce_study(study), where)
+        study = with_standard_methods(study, where)
         remaining = found = find_mistakes(study, "study", where)
         for mistake in found:
             self._add(mistake)

@@ -46,6 +46,7 @@ HELPERS = (
     "files",
     "hooks",
     "module_names",
+    "own_modules",
     "plugins",
     "spelling",
     "study",
