@@ -124,8 +124,10 @@ def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
     gains = means["dflaa"] - means["soft_dsgd"]
     page = unwrapped(README).replace("−", "-")
     for words in (
-        f"in {sfg.settings_run:.0f} of 24 settings | {sfg.published:.1f} | {sfg.ours:.1f} | **It {outcome(sfg)}**",
-        f"packet loss | {dflaa.published:.1f} | {dflaa.ours:.1f} | **It {outcome(dflaa)}.**",
+        f"stale models | **It {outcome(sfg)}**",
+        f"the {sfg.settings_run:.0f} of its 24 settings that we ran | {sfg.published:.1f} | {sfg.ours:.1f} |",
+        f"lossy links | **It {outcome(dflaa)}.**",
+        f"packet loss | {dflaa.published:.1f} | {dflaa.ours:.1f} |",
         f"leads that by only {gains.min():.1f} to {gains.max():.1f} points",
         f"| {sine.published:.1f} and {staircase.published:.1f} | {sine.ours:.1f} and {staircase.ours:.1f} |",
     ):

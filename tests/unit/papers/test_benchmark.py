@@ -140,3 +140,18 @@ def test_the_shipped_record_is_small_and_holds_every_run_under_todays_keys():
     paths = [path for path, run in members if (run.method, run.factors["fleet"]) == ("mifa", "tied_phones")]
     scores = [score(plan.stores[0].root.absolute() / path, 48) for path in paths]
     assert table.loc[("Phones tied to the data", "mifa"), "accuracy"] == pytest.approx(np.mean(scores))
+
+
+def test_the_findings_on_the_page_have_the_numbers_of_the_table():
+    table = pd.read_csv(REPOSITORY / "docs/evidence/benchmark/table.csv")
+    accuracy = table.pivot_table("accuracy", "setting", "method", sort=False)
+    page = " ".join((REPOSITORY / "docs/results/benchmark.md").read_text().split())
+    assert set(accuracy.idxmax(axis=1)) == {"mifa"}
+    lead = accuracy["mifa"] - accuracy["fedavg_active"]
+    assert f"{lead.min():.1f} to {lead.max():.1f} points ahead" in page
+    behind = accuracy[["fedswe_km", "fedswe_k0"]].rsub(accuracy["fedavg_active"], axis=0).to_numpy()
+    assert f"loses {behind.min():.0f} to {behind.max():.0f}" in page
+    to_best = accuracy[["sfg", "sfg_cut", "limited_merge"]].rsub(accuracy["mifa"], axis=0).to_numpy()
+    assert f"within {to_best.max():.1f} points of MIFA" in page
+    lost = accuracy.loc["Phones assigned at random"] - accuracy.loc["Gossip links lose 30 %"]
+    assert list(lost.index[lost > 1.5]) == ["fedavg_drop"]

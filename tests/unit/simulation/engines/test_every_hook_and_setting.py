@@ -54,7 +54,7 @@ SETTINGS = [
     ("evaluated", "client_mean", ALL, {"evaluated": "personal"}),
     ("evaluated", "global", SERVER, {"evaluated": "personal"}),
     ("evaluation.every", 2, ALL, {}),
-    ("evaluation.after", 2, ALL, {}),
+    ("evaluation.after", 4, ALL, {}),
     ("evaluation.images", 9, ALL, {}),
     ("evaluation.costs", False, ALL, {}),
     ("evaluation.consensus", False, GOSSIP | SERVER, {"evaluation.consensus": True}),
