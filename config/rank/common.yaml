@@ -15,4 +15,3 @@ experiments:
     tune:                       # its space is in search.yaml
       seeds: [1000, 1001]
       keep_untuned: false
-      curves: false

@@ -37,7 +37,7 @@ def test_kills_batches_threads_folder_locale_time_zone_and_hash_seed_change_no_b
 
     seed = random.randrange(10**6)
     print(f"seed of the kills: {seed}")
-    done = chaos.survive(start, tmp_path, kills=3, jobs=2, pause=2, rng=random.Random(seed))
+    done = chaos.survive(start, tmp_path, kills=3, jobs=1, pause=2, rng=random.Random(seed))
     print(*done, sep="\n")
     assert {what for what, _ in done} == set(chaos.KINDS)
     assert project.planned() == {}

@@ -141,4 +141,9 @@ def test_a_deployment_says_why_it_cannot_run(deployed, tmp_path):
     script.write_text(script.read_text() + "\nUNUSED = 1\n")
     assert f"outagefl: {script} differs from the workflow's" in deployed.fail("-n")
     shutil.rmtree(tmp_path / LIBRARY)
-    assert re.search("outagefl: .*package outagefl.*not installed", deployed.fail("-n"))
+    (tmp_path / LIBRARY).mkdir()  # `make setup` has put the checkout on this Python's path, so hide that too
+    (tmp_path / LIBRARY / "sitecustomize.py").write_text("import sys\nsys.modules['outagefl'] = None\n")
+    command = [sys.executable, *deployed.command("-n")]
+    done = subprocess.run(command, cwd=deployed.root, capture_output=True, text=True, check=False)
+    assert done.returncode == 1
+    assert re.search("outagefl: .*package outagefl.*not installed", done.stderr)
