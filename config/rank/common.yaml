@@ -1,9 +1,9 @@
 # The study of `outagefl rank`, with the file of each engine laid over it. The trace gives availability, rounds and the
-# scored window, and methods.yaml the methods. Network and training are those of the benchmark.
+# scored window, and methods.yaml the methods. The training is that of the benchmark.
 setting:
   clients: 50
   dataset: digits
-  model: {kind: mlp, hidden: [64]}
+  model: {kind: cnn, channels: [], hidden: [64]}
   training: {steps: 5, batch_size: 16, learning_rate: 0.1}
 seeds: 12
 analysis:

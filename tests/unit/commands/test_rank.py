@@ -392,7 +392,7 @@ def test_a_rule_of_ones_own_is_ranked_and_the_stored_results_open_without_it():
     ]
     assert [page.index(each) for each in on_page] == sorted(page.index(each) for each in on_page)
     table = ranking.read_ranking(Path("results/rank-my/fleet/rules/tables/ranking.csv")).set_index("method")
-    parameters = 64 * 64 + 2 * 64 + 65 * 10  # the hidden layer, its normalisation, and the output layer
+    parameters = 65 * 64 + 65 * 10
     assert table.loc["mine", "server_bytes"] == 4 * parameters * (1 + 4)
 
 
@@ -458,6 +458,11 @@ def test_a_users_trace_can_be_tied_to_the_data():
     Path("tied.yaml").write_text("setting: {availability: {kind: tied}}")
     spec = first_specs("--methods", "mifa,fedau", "--changes", "tied.yaml")["mifa"]
     assert spec["availability"]["of"] == first_specs("--methods", "mifa,fedau")["mifa"]["availability"]
+
+
+def test_changes_can_give_the_default_network_convolutions():
+    Path("wider.yaml").write_text("setting: {model: {channels: [8]}}")
+    assert first_specs("--changes", "wider.yaml", "--methods", "mifa,fedau")["mifa"]["model"]["channels"] == [8]
 
 
 def test_a_published_data_set_is_read_offline_from_a_local_path():

@@ -15,7 +15,8 @@ from outagefl.data.input_summary import format_duration
 from outagefl.data.trace import DAY
 from outagefl.study.display import counted
 
-BENCHMARK_FLAGS = "--dataset fashion_mnist --clients 100"  # with these, `outagefl rank` has the benchmark's task
+# With these, `outagefl rank` has the benchmark's task.
+BENCHMARK_FLAGS = "--dataset fashion_mnist --clients 100 --model mlp"
 AMPLE_SEEDS = 10  # as in the benchmark; with fewer, ties may come from the seeds and not from the task
 NOTABLE_LOST = 1  # % of the selected clients
 NOTABLE_COST = 2  # points; outages that surely cost more than this get advice of their own
