@@ -106,7 +106,8 @@ def first_groups(tidy: pd.DataFrame, shown: pd.DataFrame) -> pd.DataFrame:
     first_group = tidy.groupby(["setting", "engine"])["group"].transform("min")
     marked = tidy[tidy["group"] == first_group].assign(mark=BOLD)
     marks = marked.pivot(index="method", columns="setting", values="mark")
-    return marks.reindex(index=_in_order(tidy), columns=shown.columns).fillna("").set_axis(shown.index)
+    in_place = marks.fillna("").reindex(index=_in_order(tidy), columns=shown.columns, fill_value="")
+    return in_place.set_axis(shown.index)
 
 
 def _notes(tidy: pd.DataFrame) -> Iterator[str]:
