@@ -14,11 +14,16 @@ from tests.support import paper_study
 
 
 @pytest.fixture
-def grant(tmp_path, monkeypatch, no_plugins):
+def device():
+    return "cpu"
+
+
+@pytest.fixture
+def grant(tmp_path, monkeypatch, no_plugins, device):
     """Return a function from the verdicts of two open claims, and a number of runs to pay for, to the seeds granted."""
     monkeypatch.chdir(tmp_path)
     paper_study.write(tmp_path)
-    project = Project.resolve({"scale": "paper", "studies": ["./small"], "device": "cpu"})
+    project = Project.resolve({"scale": "paper", "studies": ["./small"], "device": device})
     plan, registry = project.plan(), declared_claims(project.resolved, project.folder)
     dearest = max(seconds_of_runs(project.resolved, plan).values()) / 3600
 
@@ -46,3 +51,10 @@ def test_no_hours_buy_no_seeds_and_enough_buy_all(grant):
     everything = grant(verdicts.UNRESOLVED, verdicts.UNRESOLVED, math.inf)
     assert [request["seeds"] for request in everything.wanted["small/main"]] == [3, 3]
     assert not everything.left_out
+
+
+@pytest.mark.parametrize(("device", "share"), [("cpu", 0), ("cuda", 1)])
+def test_only_the_hours_of_a_gpu_are_modelled(grant, share):
+    further = grant(verdicts.UNRESOLVED, verdicts.UNRESOLVED, 0)
+    assert further.hours_for_all > 0
+    assert further.modelled_hours == pytest.approx(share * further.hours_for_all)

@@ -19,7 +19,7 @@ from outagefl.commands.doctor_checks.capacity import capacity
 from outagefl.commands.doctor_checks.protocol import Report
 from outagefl.compat.costs import Costs
 from outagefl.execution.costs import COSTS, SERVER_MODELS, CostModel, published_images, timed_network, timing_key
-from outagefl.execution.gpu.roofline import likely_hours
+from outagefl.execution.gpu.roofline import likely_hours, with_range
 from outagefl.execution.plain_training import is_plain, passes
 from outagefl.execution.project import Project
 from outagefl.simulation.rules.server_rule import load_rule
@@ -68,6 +68,8 @@ def test_only_modelled_hours_widen_the_range():
     assert likely_hours(46) == "140 to 320"
     assert likely_hours(400) == "1,200 to 2,800"
     assert likely_hours(1, measured=10) == "13 to 17"
+    assert "so expect 13 to 17." in with_range("It takes 11 hours.", hours=11, modelled=1)
+    assert with_range("It takes 11 hours.", hours=11, modelled=0) == "It takes 11 hours."
 
 
 def test_the_price_and_the_simulator_agree_on_which_runs_are_plain():

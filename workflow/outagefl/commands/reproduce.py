@@ -32,6 +32,7 @@ from outagefl.conversion import accepts_mappings
 from outagefl.execution.cache.chosen_values import describe_choices
 from outagefl.execution.cache.fingerprint import step_code
 from outagefl.execution.cache.plan import Plan
+from outagefl.execution.gpu.roofline import with_range
 from outagefl.execution.project import Project
 from outagefl.execution.provenance.records import require_readable
 from outagefl.execution.provenance.scenario_warnings import ScenarioWarnings
@@ -136,10 +137,11 @@ def _plan_next_analysis(project: Project, plan: Plan, registry: Mapping[str, Any
     wanted_by_all = next_interim_analysis(claims, project.resolved.study_settings, registry)
     if further.left_out and _missing_beyond(project.plan(wanted_by_all), plan):
         unit = hours_unit(project.resolved.device)
-        show(
+        price = (
             f"With the next interim analysis, further seeds would cost {further.hours_for_all:.2g} {unit}, which is "
-            f"more than the {hours:g} allowed. Give a larger --hours to run it."
+            f"more than the {hours:g} allowed."
         )
+        show(f"{with_range(price, further.hours_for_all, further.modelled_hours)} Give a larger --hours to run it.")
     else:
         show("These claims get more seeds only if --only selects them and --budget pays for them.")
     return None

@@ -636,6 +636,14 @@ def rough_seconds(plan: Plan, on_gpu: bool, backend: str = "auto") -> dict[str, 
     return {path: cost.seconds() for path, cost in costs.items()}
 
 
+def modelled_runs(plan: Plan, device: str, backend: str = "auto") -> set[str]:
+    """Return the runs whose time on the configured device is modelled and not measured."""
+    if not trains_on_gpu(device):
+        return set()
+    costs = CostModel(plan, on_gpu=True, backend=backend).known(plan.runs)
+    return {path for path, cost in costs.items() if not cost.origin}
+
+
 def unshared_seconds(plan: Plan, device: str, backend: str = "auto") -> dict[str, float]:
     """Estimate the time of each run in a job that has its core or GPU to itself, as on a cluster.
 

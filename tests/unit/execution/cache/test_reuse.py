@@ -176,3 +176,12 @@ def test_our_recorded_runs_are_found_from_arrays_that_were_saved_anew(shared):
     assert any("CPU-hours, by taking 15 recorded runs" in note for note in plain.notes(plan))
     plan = Project.resolve(main | {"reuse": [str(REPOSITORY / "recorded")]}).plan()
     assert (len(plan.runs), missing(plan)) == (15, set())
+
+
+@pytest.mark.parametrize(("device", "has_range"), [("cpu", False), ("cuda", True)])
+def test_the_offer_of_recorded_runs_gives_a_range_for_modelled_hours(theirs, device, has_range):
+    copied_together(Path("recorded"), theirs)
+    own = project(device=device)
+    (offer,) = [note for note in own.notes(own.plan()) if "would save" in note]
+    assert "by taking 8 recorded runs" in offer
+    assert ("so expect" in offer) == ("`outagefl doctor` narrows the range" in offer) == has_range

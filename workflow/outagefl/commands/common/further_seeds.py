@@ -9,6 +9,7 @@ from outagefl.analysis.claims.verdicts import SIZE_OPEN, ClaimResult
 from outagefl.analysis.measurements.runs import elapsed_seconds
 from outagefl.execution.cache.jobs import seconds_of_runs
 from outagefl.execution.cache.plan import RESULTS, Plan
+from outagefl.execution.costs import modelled_runs
 from outagefl.study.formats.claim import Claim
 from outagefl.study.sequential import WantedSeeds, interim_seed_counts, request, with_more_seeds
 from outagefl.study.settings import ResolvedStudy, Settings
@@ -22,11 +23,13 @@ class FurtherSeeds:
         wanted: The seeds of every claim that has or gets more than the first analysis.
         left_out: The open claims whose next analysis does not fit.
         hours_for_all: The hours with which all would fit.
+        modelled_hours: The part of these hours that is modelled and not measured.
     """
 
     wanted: WantedSeeds
     left_out: list[ClaimResult]
     hours_for_all: float
+    modelled_hours: float = 0.0
 
 
 def urgency(verdict: str, role: str) -> tuple[bool, bool]:
@@ -62,7 +65,11 @@ def affordable_seeds(
     for result in sorted(open_claims, key=lambda each: urgency(each.verdict, each.role)):
         if cost([*granted, result]) <= max(hours, cost(granted)):
             granted.append(result)
-    return FurtherSeeds(requests(granted), [each for each in open_claims if each not in granted], cost(open_claims))
+    left_out = [each for each in open_claims if each not in granted]
+    modelled = modelled_runs(plan, settings.device, settings.backend)
+    for_all = _runs_alike(plan, requests(open_claims))
+    modelled_hours = sum(estimated[path] for path, _ in for_all if path in modelled) / 3600
+    return FurtherSeeds(requests(granted), left_out, cost(open_claims), modelled_hours)
 
 
 def next_interim_analysis(

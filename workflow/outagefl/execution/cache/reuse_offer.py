@@ -11,6 +11,8 @@ from outagefl.execution.cache.jobs import seconds_of_runs
 from outagefl.execution.cache.plan import Plan
 from outagefl.execution.cache.reuse import what_is_lacking
 from outagefl.execution.cache.reuse_needs import needs_of_results
+from outagefl.execution.costs import modelled_runs
+from outagefl.execution.gpu.roofline import with_range
 from outagefl.execution.selection.budget import hours_unit
 from outagefl.execution.selection.pieces import Claims
 from outagefl.execution.store.folders import is_recorded
@@ -48,10 +50,18 @@ def offers(plan: Plan, settings: Settings, read_claims: Callable[[], Claims]) ->
             needs = needs_of_results(plan, settings, read_claims()) if stored else {}
             saved = [path for path in stored if not what_is_lacking(stored[path], plan.runs[path], needs.get(path, ()))]
             if saved:
-                seconds = seconds_of_runs(settings, plan)
-                hours = sum(seconds[path] for path in saved) / 3600
-                amount = f"about {hours:.1f}" if hours >= 0.1 else "less than 0.1"
-                yield (
-                    f"--reuse {store.given} would save {amount} {hours_unit(settings.device)}, by taking "
-                    f"{format_count(len(saved), 'recorded run')} instead of training"
-                )
+                yield _offer(store, saved, plan, settings)
+
+
+def _offer(store: RunStore, saved: list[str], plan: Plan, settings: Settings) -> str:
+    """Say how much training the ``saved`` runs of a store replace."""
+    seconds = seconds_of_runs(settings, plan)
+    modelled = modelled_runs(plan, settings.device, settings.backend).intersection(saved)
+    hours = sum(seconds[path] for path in saved) / 3600
+    modelled_hours = sum(seconds[path] for path in modelled) / 3600
+    amount = f"about {hours:.1f}" if hours >= 0.1 else "less than 0.1"
+    text = (
+        f"--reuse {store.given} would save {amount} {hours_unit(settings.device)}, by taking "
+        f"{format_count(len(saved), 'recorded run')} instead of training."
+    )
+    return with_range(text, hours, modelled_hours)

@@ -92,6 +92,14 @@ def likely_hours(modelled: float, measured: float = 0.0) -> str:
     return " to ".join(f"{hours:,g}" for hours in rounded)
 
 
+def with_range(text: str, hours: float, modelled: float) -> str:
+    """Add the likely range to a text that names so many ``hours``, if some of them are ``modelled``."""
+    if not modelled:
+        return text
+    likely = likely_hours(modelled, measured=hours - modelled)
+    return f"{text} That counts the modelled hours of a shared {H200.name}, so expect {likely}. {WHY_A_RANGE}"
+
+
 def gpu_seconds(operations: Operations, work: Work, runs: int, precision: str, chip: Chip) -> Counter[str]:
     """Return how long a run keeps the GPU busy, split by what bounds the operations.
 
