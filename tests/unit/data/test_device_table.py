@@ -3,6 +3,7 @@
 import json
 
 import numpy as np
+import pandas as pd
 import pyarrow as pa
 import pytest
 from pyarrow import parquet
@@ -117,6 +118,12 @@ def test_the_speeds_of_a_plug_in_pass_the_checks_of_a_file(tmp_path, monkeypatch
     ]:
         with pytest.raises(DataError, match=f"phones.csv: the reader 'device_table' returned {message}"):
             returning(rows)
+
+
+def test_the_named_columns_of_a_plug_in_are_read_by_name(tmp_path, monkeypatch):
+    frame = pd.DataFrame({"upload_mbps": [3], "samples_per_second": [1], "download_mbps": [2]})
+    monkeypatch.setattr(components, "load", lambda *_: (lambda _: frame, {}))
+    assert device_table.load(prepared(tmp_path, "")).tolist() == [[1, 2, 3]]
 
 
 @pytest.mark.parametrize(("clients", "counts"), [(2, [0, 1, 1]), (3, [1, 1, 1]), (7, [2, 2, 3])])

@@ -37,7 +37,8 @@ def create(spec: Mapping[str, Any], needs: Mapping[str, Path], target: Path) -> 
     read, options = components.load("device_table", spec["device_table"])
     with faults_named(source):
         speeds = read(source, **options)
-        rows = np.asarray(speeds, dtype=np.float64)
+        is_named = set(COLUMNS).issubset(getattr(speeds, "columns", ()))  # a data frame may have them in any order
+        rows = np.asarray(speeds[list(COLUMNS)] if is_named else speeds, dtype=np.float64)
     where = f"{source}: the reader {spec['device_table']['kind']!r} returned"
     if rows.shape[1:] != (len(COLUMNS),) or not len(rows):
         raise DataError(f"{where} the shape {rows.shape}; expected a row for each device with {', '.join(COLUMNS)}")
