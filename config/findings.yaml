@@ -15,6 +15,7 @@ sfg:
       - claim: S3
         when: favourable settings
         text: We tested its gain in {settings}, and they favour the method.
+        otherwise: We tested its gain in {settings}.
   - says:
       - scores: {experiment: main, task: cifar10, availability: bursty_0.8}
         text: On CIFAR-10 under bursty outages, our {count} rules with a published accuracy all lie {distance} it.

@@ -93,6 +93,15 @@ def test_a_tie_ends_when_the_scores_part(scales):
     assert "points ahead of limited merging" in text
 
 
+def test_training_without_outages_is_not_counted_among_the_rules_under_outages(scales):
+    def with_far_reference(scores):
+        reference = scores[scores["method"] == "dfedavg"].assign(method="always_on", score=99.0)
+        return pd.concat([scores, reference])
+
+    text = said("sfg", with_scores(scales, with_far_reference))
+    assert "our 7 rules with a published accuracy all lie within 0.3 points" in text
+
+
 def test_a_finding_without_runs_is_left_out(scales):
     without = with_scores(scales, lambda scores: scores[scores["experiment"] != "cyclic_start_seeds"])
     assert "cyclic" in said("fedswe", scales)

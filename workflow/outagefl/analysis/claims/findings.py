@@ -103,7 +103,11 @@ class PaperEvidence:
         return [CellDifference(ours.mean(), others.mean(), low, high, LEVEL, len(pairs))]
 
     def _agreement(self, selection: Selection) -> list[Subject]:
-        means = self._selected(selection).groupby(CELL)[["score", "published"]].mean().dropna()
+        # A method that replaces a selected level, as always_on does the availability, did not run in that setting.
+        elsewhere = [name for name, method in self.methods.items() if not method.keys().isdisjoint(selection)]
+        selected = self._selected(selection)
+        in_setting = selected[~selected["method"].isin(elsewhere)]
+        means = in_setting.groupby(CELL)[["score", "published"]].mean().dropna()
         deviations = tuple(means["score"] - means["published"])
         return [Agreement(deviations)] if len(deviations) > 1 else []
 
