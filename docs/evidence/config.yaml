@@ -6,10 +6,10 @@ checkpoint_minutes: 10
 describe: []
 device: auto
 local:
-  emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
   cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
-  cifar100: sha256:f6fb7af7111d08f831aea99ae5b5f7442cc62b8c11cd338397eb27b0aac0e552
   flash_timers: sha256:a4b0f08431e07174abfc86ce01d07904877880fa069a7deae52ae9b13141ef98
+  emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
+  cifar100: sha256:f6fb7af7111d08f831aea99ae5b5f7442cc62b8c11cd338397eb27b0aac0e552
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
 offline: true
 overrides:
@@ -1062,6 +1062,14 @@ study_settings:
           without training.
   sfg:
     title: 'SFG: self-inclusive freshness-weighted gossip under client outages'
+    paper:
+      title: 'Discount Yourself: Self-inclusive Freshness-weighted Gossip for Decentralised
+        Learning under Client Outages'
+      authors:
+      - Qiyuan Wang
+      - Ke Xiao
+      - Christos Anagnostopoulos
+      url: https://arxiv.org/abs/2610.28545v1
     idea: Clients discount every stale model, their own included; SFG-Cut keeps only
       the freshest ones.
     engine: gossip
@@ -8749,15 +8757,14 @@ study_settings:
           target: 40
         note: The text of the paper does not list its values of k, so these are ours.
 local_names:
-  emnist: emnist_bymerge_test.npz
   cifar10: cifar10_batches.tar.xz
-  cifar100: cifar100
   flash_timers: flash_cached_timers.json
+  emnist: emnist_bymerge_test.npz
+  cifar100: cifar100
   flash_matrix: flash_availability_matrix.npy
 only:
 - fedswe/cyclic_start_seeds
 - fedswe/cyclic_start
-- sfg/flash_stand_in
 - sfg/table_3:cifar10:availability=bursty_0.8
 - sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
 - sfg/table_3:cifar10:availability=hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
@@ -8773,6 +8780,9 @@ only:
 - dflaa/ablation:emnist
 - dflaa/ablation_unequal:emnist
 - dflaa/figure_6:emnist
+- sfg/table_3:cifar10:availability=iid_0.6+bursty_0.6+bursty_0.8+hetero_0.6+hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
+- sfg/main:cifar10:availability=iid_0.6+bursty_0.6+bursty_0.8+hetero_0.6+hetero_0.77:method=always_on
+- sfg/flash_stand_in
 left_out:
 - dflaa/loss
 - dflaa/protocols

@@ -6,10 +6,10 @@ checkpoint_minutes: 10
 describe: []
 device: auto
 local:
-  emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
   cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
-  cifar100: sha256:f6fb7af7111d08f831aea99ae5b5f7442cc62b8c11cd338397eb27b0aac0e552
   flash_timers: sha256:a4b0f08431e07174abfc86ce01d07904877880fa069a7deae52ae9b13141ef98
+  emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
+  cifar100: sha256:f6fb7af7111d08f831aea99ae5b5f7442cc62b8c11cd338397eb27b0aac0e552
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
 offline: true
 overrides:
@@ -1062,6 +1062,14 @@ study_settings:
           without training.
   sfg:
     title: 'SFG: self-inclusive freshness-weighted gossip under client outages'
+    paper:
+      title: 'Discount Yourself: Self-inclusive Freshness-weighted Gossip for Decentralised
+        Learning under Client Outages'
+      authors:
+      - Qiyuan Wang
+      - Ke Xiao
+      - Christos Anagnostopoulos
+      url: https://arxiv.org/abs/2610.28545v1
     idea: Clients discount every stale model, their own included; SFG-Cut keeps only
       the freshest ones.
     engine: gossip
@@ -3173,7 +3181,7 @@ study_settings:
         title: Formulas of the rules
         omitted: It describes rules and has no results.
       table_3:
-        title: Main results on three data sets and eight outage processes
+        title: Main results
         experiment: main
         methods:
         - dfedavg
@@ -3513,8 +3521,9 @@ study_settings:
                 pairs: 120
                 cells: 24
                 steps: 1.71
-        note: The unit of the paper's intervals is the pair of data set and seed,
-          of which it has 15.
+        note: In a name such as bursty 0.8, the number is the share of rounds offline.
+          The unit of any published 95 % interval is the pair of data set and seed,
+          of which the paper has 15.
       figure_2:
         title: Gain over DFedAvg by rule, by data set, and without each of the three
           principles
@@ -3529,7 +3538,7 @@ study_settings:
             metrics:
             - gain
             baseline: dfedavg
-            title: (a) All settings
+            title: (a) By rule
             methods:
             - dfedavg
             - aoi_received
@@ -3758,16 +3767,16 @@ study_settings:
                 gain: 0.0
                 low: -0.13
                 high: 0.13
-        note: The dashed line is DFedAvg without outages. The unit of the paper's
-          intervals is the pair of data set and seed. The choice of rules in (b) is
-          ours.
+        note: '"Always on" is DFedAvg without outages. The choice of rules in (b)
+          is ours. The paper''s intervals count each pair of a data set and a seed
+          as one sample, and ours count each seed.'
       figure_3a:
         label: Figure 3a
         title: Aggregation error of a client that returns to six fresh neighbours,
           relative to a fresh client's
         theory: self_inclusion
         note: The paper's text gives neither ρ nor the range of outages, so we chose
-          ρ = 1. DFedAvg and AoI coincide.
+          ρ = 1.
       figure_3b:
         title: Accuracy of returning clients by the length of their outage
         omitted: It needs a diagnostic that evaluates clients within the round of
@@ -3864,7 +3873,7 @@ study_settings:
                 gain_q2: 1.34
                 gain_q3: 1.71
                 gain_q4: 2.08
-        note: This follows the paper's caption, and the choice of rules is ours.
+        note: The layout follows the paper's caption, and the choice of rules is ours.
       figure_4:
         title: Gains under other protocols, backbones and networks
         experiment:
@@ -3980,7 +3989,7 @@ study_settings:
           of SFG-Cut is not tuned. The published values are those of the tables that
           its caption names.
       table_4:
-        title: All rules on three data sets and eight outage processes
+        title: Results of all rules
         experiment:
         - all_rules
         - model_rules
@@ -4673,8 +4682,9 @@ study_settings:
                 pairs: 120
                 cells: 24
                 steps: 1.71
-        note: The unit of the paper's intervals is the pair of data set and seed,
-          of which it has 15.
+        note: In a name such as bursty 0.8, the number is the share of rounds offline.
+          The unit of any published 95 % interval is the pair of data set and seed,
+          of which the paper has 15.
       table_5:
         title: The cost of outages by their structure and by what they disable
         experiment:
@@ -5543,7 +5553,7 @@ study_settings:
               - 4.36
               - 3.08
       table_19:
-        title: Further baselines on three data sets and eight outage processes
+        title: Further baselines
         experiment:
         - all_rules
         - amplification
@@ -5628,7 +5638,7 @@ study_settings:
               pairs: 120
         note: As in the paper, Amplify(3) is not run on STUNner. The paper's other
           ten rows have PWG, discounted model memory or local counts, which we lack.
-          The unit of its intervals is the pair of data set and seed.
+          The unit of its 95 % intervals is the pair of data set and seed.
       table_20:
         title: Gain over DFedAvg by the measure of staleness and its use
         experiment: all_rules
@@ -5915,7 +5925,7 @@ study_settings:
         note: The paper also has PWG-L, sparsemax and the oracle's quadratic program,
           which we lack.
       table_26:
-        title: Gain over DFedAvg by the margin of SFG-Cut, with one pilot seed
+        title: Gain over DFedAvg by the margin of SFG-Cut
         experiment: pilot
         table:
           metrics:
@@ -6031,8 +6041,8 @@ study_settings:
                 gain:
                 - 3.53
                 - 3.68
-        note: The paper's pilot has a seed of its own. Ours is the first seed of the
-          other tables, and we choose nothing by it.
+        note: The paper's pilot has one seed of its own. Ours shares its seeds with
+          the other tables, and we choose nothing by them.
       table_27:
         title: Gain under i.i.d. outages over DFedAvg without outages
         experiment: iid_shares
@@ -6533,8 +6543,9 @@ study_settings:
                 cut_on_lags:
                 - receiver_kept
                 - sfg_cut
-        note: The unit of the paper's intervals is the pair of data set and seed,
-          of which it has 15.
+        note: In a name such as bursty 0.8, the number is the share of rounds offline.
+          The unit of any published 95 % interval is the pair of data set and seed,
+          of which the paper has 15.
       table_32:
         title: Gains with the best learning rate of each rule
         experiment: learning_rates
@@ -8744,15 +8755,14 @@ study_settings:
           target: 40
         note: The text of the paper does not list its values of k, so these are ours.
 local_names:
-  emnist: emnist_bymerge_test.npz
   cifar10: cifar10_batches.tar.xz
-  cifar100: cifar100
   flash_timers: flash_cached_timers.json
+  emnist: emnist_bymerge_test.npz
+  cifar100: cifar100
   flash_matrix: flash_availability_matrix.npy
 only:
 - fedswe/cyclic_start_seeds
 - fedswe/cyclic_start
-- sfg/flash_stand_in
 - sfg/table_3:cifar10:availability=bursty_0.8
 - sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
 - sfg/table_3:cifar10:availability=hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
@@ -8768,6 +8778,9 @@ only:
 - dflaa/ablation:emnist
 - dflaa/ablation_unequal:emnist
 - dflaa/figure_6:emnist
+- sfg/table_3:cifar10:availability=iid_0.6+bursty_0.6+bursty_0.8+hetero_0.6+hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
+- sfg/main:cifar10:availability=iid_0.6+bursty_0.6+bursty_0.8+hetero_0.6+hetero_0.77:method=always_on
+- sfg/flash_stand_in
 left_out:
 - dflaa/loss
 - dflaa/protocols

@@ -110,7 +110,7 @@ def test_every_recorded_finding_has_curves_and_a_command_for_its_own_runs():
     assert [quoted[study].curves.is_file() for study in ("dflaa", "fedswe", "sfg")] == [True] * 3
     assert quoted["sfg"].curves.name == "sfg-figure_2.png"  # only a part of its experiment is trained
     selected = re.search(r"--study sfg --only (\S+)", quoted["sfg"].command)[1].split(",")
-    selections = ("sfg_bursty_cifar10.yaml", "sfg_further_cells.yaml")
+    selections = ("sfg_bursty_cifar10.yaml", "sfg_further_cells.yaml", "sfg_synthetic_outages.yaml")
     assert set(selected) == {entry for name in selections for entry in read_yaml(SHIPPED / name)["only"]}
     assert "--scale paper --study dflaa --only dflaa/" in quoted["dflaa"].command
 
@@ -124,8 +124,7 @@ def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
     gains = means["dflaa"] - means["soft_dsgd"]
     page = unwrapped(README).replace("−", "-")
     for words in (
-        f"stale models | **It {outcome(sfg)}**",
-        f"the {sfg.settings_run:.0f} of its 24 settings that we ran | {sfg.published:.1f} | {sfg.ours:.1f} |",
+        f"stale models | **It {outcome(sfg)}** in the {sfg.settings_run:.0f} of its 24 settings that we ran",
         f"lossy links | **It {outcome(dflaa)}.**",
         f"packet loss | {dflaa.published:.1f} | {dflaa.ours:.1f} |",
         f"leads that by only {gains.min():.1f} to {gains.max():.1f} points",
@@ -142,9 +141,23 @@ def test_the_readme_names_and_links_each_paper(study):
     assert f"[{title}]({paper['url'].removesuffix('v1')})" in README.read_text()
 
 
+def test_sfgs_gain_on_cifar10_is_stated_over_all_five_synthetic_processes():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg' and method in ('dfedavg', 'sfg_cut')")
+    processes = ("iid_0.6", "bursty_0.6", "bursty_0.8", "hetero_0.6", "hetero_0.77")
+    runs = scores[scores["setting"].isin([f"task=cifar10 availability={each}" for each in processes])]
+    assert len(runs) == 5 * 2 * 5  # processes, methods and seeds
+    by_seed = runs.pivot_table(index="seed", columns="method", values=["score", "published"])
+    gains, published = (by_seed[key, "sfg_cut"] - by_seed[key, "dfedavg"] for key in ("score", "published"))
+    low, high = DescrStatsW(gains).tconfint_mean()
+    ours = f"{gains.mean():.1f} points over DFedAvg (95 % interval: {low:.1f} to {high:.1f})"
+    assert f"{ours}, and the published mean of the same five is {published.mean():.1f}" in unwrapped(SFG)
+    assert f"all five synthetic outage processes | {published.mean():.1f} | {gains.mean():.1f} |" in unwrapped(README)
+
+
 def test_sfgs_accuracies_are_as_close_to_the_published_ones_as_stated():
     scores = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg' and experiment == 'main'")
-    means = scores.groupby(["setting", "method"])[["score", "published"]].mean().dropna()
+    rules = scores[scores["method"] != "always_on"]
+    means = rules.groupby(["setting", "method"])[["score", "published"]].mean().dropna()
     gaps = means["score"] - means["published"]
     cifar10, cifar100 = (gaps[f"task={task} availability=bursty_0.8"] for task in ("cifar10", "cifar100"))
     assert len(cifar10) == 7
@@ -321,7 +334,8 @@ def test_the_runs_of_sfg_have_the_papers_setting():
     )
     assert set(claims["differences"]) == {
         "1 of the claim's 24 settings",
-        f"3 of the claim's 24 settings; {notes_on_cifar100}",
+        "5 of the claim's 24 settings",
+        f"6 of the claim's 24 settings; {notes_on_cifar100}",
     }
 
 
@@ -446,7 +460,7 @@ def assert_all_scales_and_each_thing_once(report):
         assert packaged_study(study)["paper"]["url"] in summary
         assert all(each.says in summary and each.details in summary for each in recorded.findings)
     first_screen = html.unescape(page[places[0] : places[1]])  # close accuracies alone would mislead
-    for words in ("they favour the method", "weakens one baseline", "The gap may be our fault"):
+    for words in ("6 of the paper's 24 settings", "weakens one baseline", "The gap may be our fault"):
         assert words in first_screen
     assert "staircase is not among the levels" not in page  # true at scale full_cpu alone
     assert "sfg/results/table_32" not in ids  # nearly empty, so it is only listed
