@@ -552,7 +552,7 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
         (FULL_CPU, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
         (SHIPPED, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
         (SHIPPED, "F2-staircase", "staircase", "fedswe_km", "fedau"),
-        (SHIPPED, "S3", "bursty_0.8|hetero_0.77", "sfg_cut", "dfedavg"),
+        (SHIPPED, "S3", "iid|bursty|hetero", "sfg_cut", "dfedavg"),
     ],
 )
 def test_the_scores_give_the_claims_values(folder, claim, setting, method, baseline):
