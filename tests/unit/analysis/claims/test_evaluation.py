@@ -192,7 +192,7 @@ def test_no_effect_is_less_than_a_published_one(runs):
 def test_what_is_shown_of_several_is_the_furthest_off(runs, claim, weakest):
     several = of("gain", method=["aoi_received", "sfg_cut", "aoi_inclusive"], baseline="dfedavg")
     note = table({"C": {**claim, **several}}, runs).loc["C", "note"]
-    assert note == f"worst of 3 comparisons: {weakest} against DFedAvg"
+    assert note == f"worst of 3 comparisons, whose intervals are widened to hold together: {weakest} against DFedAvg"
 
 
 @pytest.mark.parametrize(("published", "verdict"), [(1.8, "reproduced"), (0.5, "not reproduced")])

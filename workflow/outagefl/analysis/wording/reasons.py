@@ -69,7 +69,8 @@ def sentence(reason: reasons.ClaimReason) -> str:  # noqa: PLR0912, PLR0915 (a b
             text = f"{method} collapses, but the paper has no other baseline as strong in these settings"
         # The comparison and its test
         case reasons.ShownComparison(name, count, is_best):
-            text = f"{'best' if is_best else 'worst'} of {count} comparisons: {name}"
+            which = "best" if is_best else "worst"
+            text = f"{which} of {count} comparisons, whose intervals are widened to hold together: {name}"
         case reasons.DecidingComparison(name, value, low, high):
             interval = "" if math.isnan(low) else f" [{low:.3g}, {high:.3g}]"
             text = f"the deciding p-value is that of {name}: {value:.3g}{interval}"
