@@ -10,7 +10,7 @@ sfg:
       - claim: S3
         when: favourable settings
         text: "These include some of its best: the paper reports a gain of {published} for them, and {overall} for all settings."
-        otherwise: The paper reports a gain of {published}.
+        otherwise: For these settings, the paper reports a gain of {published}.
     caveat:
       - claim: S3
         when: favourable settings
@@ -18,7 +18,7 @@ sfg:
         otherwise: We tested its gain in {settings}.
   - says:
       - scores: {experiment: main, task: cifar10, availability: bursty_0.8}
-        text: On CIFAR-10 under bursty outages, our {count} rules with a published accuracy all lie {distance} it.
+        text: On CIFAR-10 under heavy bursty outages, our {count} rules with a published accuracy all lie {distance} it.
     details:
       - scores: {experiment: main, task: cifar10, availability: bursty_0.8}
         text: In this setting, named bursty 0.8, clients are offline in 80 % of the rounds.
@@ -28,13 +28,13 @@ sfg:
       - scores: {experiment: main, task: cifar10, availability: bursty_0.8, method: sfg_cut}
         against: {method: limited_merge}
         when: tie
-        text: As in the paper, the older baseline of limited merging ties SFG-Cut ({size} apart on bursty CIFAR-10).
-        otherwise: On CIFAR-10 under bursty outages, SFG-Cut is {lead} limited merging, an older baseline ({interval}).
+        text: As in the paper, the older baseline of limited merging ties SFG-Cut ({size} apart on CIFAR-10 under heavy bursty outages).
+        otherwise: On CIFAR-10 under heavy bursty outages, SFG-Cut is {lead} limited merging, an older baseline ({interval}).
     caveat:
       - scores: {experiment: main, task: cifar10, availability: bursty_0.8, method: sfg_cut}
         against: {method: limited_merge}
         when: tie
-        text: An older baseline ties it under bursty outages on CIFAR-10.
+        text: An older baseline ties it under heavy bursty outages on CIFAR-10.
 
 dflaa:
   - says:

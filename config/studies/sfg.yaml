@@ -264,6 +264,7 @@ styles:
   sfg_validated: {label: Discounted cut (validated), colour: "#d55e00", dash: [7, 1, 2.5, 1]}
   sfg_online: {label: Discounted cut (online), colour: "#56b4e9", dash: [8, 1.5]}
   always_on: {label: Always on, colour: "#949494", dash: [8, 1, 1, 1, 1, 1, 1, 1]}
+  always: {label: no outages}
   iid_0.6: {label: i.i.d. 0.6}
   iid_0.3: {label: i.i.d. 0.3}
   iid_0.8: {label: i.i.d. 0.8}

@@ -154,6 +154,15 @@ def test_sfgs_gain_on_cifar10_is_stated_over_all_five_synthetic_processes():
     assert f"all five synthetic outage processes | {published.mean():.1f} | {gains.mean():.1f} |" in unwrapped(README)
 
 
+def test_the_one_setting_in_which_sfg_cut_does_not_lead_the_best_baseline_is_named():
+    scores = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg' and experiment == 'main'")
+    means = scores.pivot_table(index="setting", columns="method", values=["score", "published"])
+    for source in ("score", "published"):
+        lead = (means[source, "sfg_cut"] - means[source, "aoi_ipw"]).round(1)
+        assert list(lead.index[lead <= 0]) == ["task=cifar10 availability=hetero_0.6"]
+    assert "Under `hetero_0.6`, SFG-Cut does not lead AoI+IPW, in our runs or in the paper." in unwrapped(SFG)
+
+
 def test_sfgs_accuracies_are_as_close_to_the_published_ones_as_stated():
     scores = pd.read_csv(SHIPPED / "scores.csv").query("study == 'sfg' and experiment == 'main'")
     rules = scores[scores["method"] != "always_on"]

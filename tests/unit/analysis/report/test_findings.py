@@ -80,7 +80,8 @@ def test_a_conclusion_goes_when_one_of_its_claims_no_longer_supports_it(scales):
 
 def test_settings_are_called_favourable_only_while_they_are(scales):
     assert "some of its best" in said("sfg", with_claim(scales, "S3", published=6.0))
-    assert "The paper reports a gain of 4.1." in said("sfg", with_claim(scales, "S3", published=4.1))
+    ordinary = said("sfg", with_claim(scales, "S3", published=4.1))
+    assert "For these settings, the paper reports a gain of 4.1." in ordinary
 
 
 def test_a_tie_ends_when_the_scores_part(scales):
