@@ -67,7 +67,7 @@ def test_nothing_is_cut_off_or_overlaps(experiment, name):
 @pytest.mark.parametrize("name", DRAW)
 def test_labels_and_units(tmp_path, name):
     figure = DRAW[name](read_index(write_runs(tmp_path, TWO, settings=SIX[:2])), tmp_path)
-    assert [axes.get_title() for axes in figure.axes] == ["always", "Markov outages"]
+    assert [axes.get_title() for axes in figure.axes] == ["no outages", "Markov outages"]
     xlabel, ylabel = figure.axes[0].get_xlabel(), figure.axes[0].get_ylabel()
     assert (xlabel, ylabel) == {
         "accuracy_over_time": ("round", "mean personalized accuracy (%)"),
