@@ -18,7 +18,7 @@ sfg:
         otherwise: We tested its gain in {settings}.
   - says:
       - scores: {experiment: main, task: cifar10, availability: bursty_0.8}
-        text: On CIFAR-10 under heavy bursty outages, our {count} rules with a published accuracy all lie {distance} it.
+        text: On CIFAR-10 under heavy bursty outages, our {count} rules with a published accuracy lie {distance} it.
     details:
       - scores: {experiment: main, task: cifar10, availability: bursty_0.8}
         text: In this setting, named bursty 0.8, clients are offline in 80 % of the rounds.
