@@ -100,7 +100,7 @@ def test_training_without_outages_is_not_counted_among_the_rules_under_outages(s
         return pd.concat([scores, reference])
 
     text = said("sfg", with_scores(scales, with_far_reference))
-    assert "our 7 rules with a published accuracy all lie within 0.3 points" in text
+    assert "our 7 rules with a published accuracy lie within 0.3 points" in text
 
 
 def test_a_finding_without_runs_is_left_out(scales):
