@@ -66,8 +66,20 @@ def test_bfloat16_learns_about_the_same_with_float32_models(kind: type[LocalTrai
     start = trainer(kind, model).network.state.clone()
     full, rough = (trained(kind, model, precision=precision) - start for precision in ("float32", "bf16"))
     assert rough.dtype == torch.float32
-    assert torch.equal(rough, full) == (model is MLP and kind is LocalTrainer)  # a CPU's dense layers stay as they are
+    is_compiled = kind is LocalTrainer and model is not RESIDUAL
+    assert torch.equal(rough, full) == is_compiled
     assert (rough - full).norm() < 0.2 * full.norm()
+
+
+@pytest.mark.parametrize("model", [CNN, MLP], ids=lambda model: model["kind"])
+def test_a_request_for_bfloat16_does_not_cost_a_cpu_its_compiled_kernels(model):
+    assert trainer(LocalTrainer, model, precision="bf16").backend.name == "compiled"
+
+
+@pytest.mark.parametrize("model", [CNN, MLP], ids=lambda model: model["kind"])
+def test_plain_pytorch_trains_in_bfloat16_on_request(model):
+    full, rough = (trained(LocalTrainer, model, precision=each, backend="autograd") for each in ("float32", "bf16"))
+    assert not torch.equal(rough, full)
 
 
 @pytest.mark.parametrize("model", [CNN, RESIDUAL], ids=lambda model: model["kind"])
@@ -82,7 +94,8 @@ def test_a_cpu_without_instructions_for_bfloat16_stays_with_float32(
 def test_bfloat16_stacked_is_bfloat16_one_by_one(model: dict[str, Any]) -> None:
     """As far as its 8 bits go: the order of sums differs. Played on the CPU as on a GPU."""
     start = trainer(LocalTrainer, model).network.state.clone()
-    alone, together = (trained(kind, model, precision="bf16") - start for kind in (LocalTrainer, StackedTrainer))
+    alone = trained(LocalTrainer, model, precision="bf16", backend="autograd") - start
+    together = trained(StackedTrainer, model, precision="bf16") - start
     assert (alone - together).norm() < 0.2 * alone.norm()
 
 
@@ -94,7 +107,7 @@ def test_convolutions_of_a_stack_have_the_precision(numbers: torch.dtype) -> Non
 
 
 def test_models_are_not_measured_in_bfloat16() -> None:
-    full, rough = (trainer(LocalTrainer, CNN, precision=precision) for precision in ("float32", "bf16"))
+    full, rough = trainer(LocalTrainer, CNN), trainer(LocalTrainer, CNN, precision="bf16", backend="autograd")
     row, data = full.network.state.clone(), full.data
     found, expected = (each.measure(row, data.x_test, data.y_test) for each in (rough, full))
     torch.testing.assert_close(found, expected, rtol=1e-6, atol=0)  # two back ends, both in float32

@@ -2,8 +2,8 @@
 
 - ``float32`` is full single precision. It turns off TF32, which PyTorch partly enables by default.
 - ``tf32`` rounds the inputs of matrix products and convolutions to 10 bits of mantissa. A CPU uses float32 instead.
-- ``bf16`` trains in bfloat16 wherever PyTorch's autocast considers that safe, and evaluates like ``tf32``. Dense
-  networks in the compiled back end stay in float32, and so do recurrent layers on a GPU.
+- ``bf16`` trains in bfloat16 wherever PyTorch's autocast considers that safe, and evaluates like ``tf32``. Recurrent
+  layers on a GPU stay in float32. So does a CPU's compiled back end, which is faster than autograd in bfloat16.
 
 Stored models, losses, optimisers, clipping and mixing always use float32.
 """

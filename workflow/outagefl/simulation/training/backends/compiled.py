@@ -49,8 +49,6 @@ def require_support(chain: Chain, setup: Setup) -> None:
         raise UnsupportedError("it has no Linear layer on flattened samples")
     if front and x.dtype != np.uint8:
         raise UnsupportedError("the kernels for Conv2d read only 8-bit images")
-    if front and setup.numbers != torch.float32:
-        raise UnsupportedError("the kernels for Conv2d compute only in float32")
 
 
 def _split_at_flatten(module: Any) -> tuple[list[nn.Module], list[nn.Module]]:
