@@ -1,4 +1,4 @@
-"""Show how far the clients' availability varies by seed in the staircase cell of FedSWE's Table 2.
+"""Show how far the clients' availability varies between our own seeds under FedSWE's staircase dynamics.
 
     python benchmarks/fedswe_availability.py
 
@@ -20,7 +20,7 @@ REPOSITORY = Path(__file__).parents[1]
 def recorded() -> pd.DataFrame:
     """Return for each seed the mean share of available clients and each method's final accuracy, all in %."""
     scores = pd.read_csv(REPOSITORY / "docs/evidence/scores.csv")
-    cell = scores.query("study == 'fedswe' and setting == 'task=cifar10 availability=staircase'")
+    cell = scores.query("study == 'fedswe' and experiment == 'own_seeds'")
     baseline = cell[cell["method"] == "fedau"].set_index("seed")["run"]  # all methods share a seed's availability
     available = baseline.map(lambda run: runs.curve(REPOSITORY / "recorded" / run, "online")["value"].mean())
     return cell.pivot(index="seed", columns="method", values="score").assign(available=100 * available)

@@ -373,11 +373,26 @@ fedswe:
     note: >-
       we chose this cell for its large published lead, after an unfavourable result under the sine dynamics; most published
       staircase values are close to the stationary ones, which F2-all-staircase tests
-  F2-staircase-k0:
+  F2-staircase-k0: &k0_over_fedau
     <<: *over_fedau
     text: On CIFAR-10 under the staircase dynamics, FedSWE (k = 0) is 2.1 points ahead of FedAU
     statistic: {kind: gain, method: fedswe_k0, baseline: fedau}
     published: 2.1
+  F2-own-seeds:
+    <<: *over_fedau
+    text: On CIFAR-10 under the staircase dynamics, FedSWE (k = 100) is 2.2 points ahead of FedAU, also with our own seeds
+    experiment: own_seeds
+  F2-own-seeds-k0:
+    <<: *k0_over_fedau
+    text: On CIFAR-10 under the staircase dynamics, FedSWE (k = 0) is 2.1 points ahead of FedAU, also with our own seeds
+    experiment: own_seeds
+  F2-own-seeds-interpolation:
+    source: Table 2
+    text: On CIFAR-10 under the staircase dynamics, interpolation (k = 100) gains 0.1 points over k = 0, also with our own seeds
+    experiment: own_seeds
+    statistic: {kind: gain, method: fedswe_km, baseline: fedswe_k0}
+    published: 0.1
+    unit: points
   F2-stationary: &stationary_lead
     source: Table 2
     text: On CIFAR-10 under stationary availability, FedSWE (k = 100) is 2.8 points ahead of FedAU

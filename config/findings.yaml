@@ -76,33 +76,39 @@ dflaa:
 
 fedswe:
   - says:
-      - claim: [F2-fedau, F2-staircase, F2-stationary]
+      - claim: &leads [F2-fedau, F2-own-seeds, F2-staircase, F2-stationary]
         when: below published
         text: We did not find the published lead over FedAU on CIFAR-10.
       - claim: F2-fedau
         text: Under sine availability, FedSWE's lead is {difference} ({interval}; published {published}).
-      - claim: F2-staircase
+      - claim: F2-own-seeds
         text: Under staircase availability, its lead is {difference} ({interval}; published {published}).
+      - claim: F2-staircase
+        text: With the authors' seeds, its lead under the staircase is {difference} ({interval}; published {published}).
       - claim: F2-stationary
         text: Under stationary availability, its lead is {difference} ({interval}; published {published}).
     details:
-      - claim: [F2-fedau, F2-staircase, F2-stationary]
+      - claim: *leads
         when: smaller lead possible
         text: Our {seeds} do not rule out a smaller lead, so whether FedSWE leads at all is undecided.
-      - claim: F2-staircase-k0
+      - claim: F2-own-seeds-k0
         when: includes published
         text: These runs have FedSWE's interpolation at k = m = 100. For k = 0, which alone has public code, our staircase interval includes the published lead.
         otherwise: These runs have FedSWE's interpolation at k = m = 100. With k = 0, the lead under the staircase is {difference} ({interval}; published {published}).
   - says:
-      - claim: [F2-fedau, F2-staircase]
+      - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
         text: "Our sine and staircase runs may understate FedSWE: they lack the authors' normalisation of the images."
       - claim: F2-fedau
         when: other value than chosen
         key: server_learning_rate
         text: The sine runs have the server learning rate {value}, whereas our tuning prefers {chosen}.
+      - claim: F2-all-staircase
+        when: does not hold
+        text: "The published staircase results do not fit the stated dynamics: these cost FedAvg (all) {difference} ({interval}; published {published})."
+        otherwise: The staircase dynamics cost FedAvg (all) {difference} ({interval}; published {published}).
     caveat:
-      - claim: [F2-fedau, F2-staircase]
+      - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
         text: "The gap may be our fault: our runs lack the authors' normalisation of the images."
   - says:

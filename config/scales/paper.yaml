@@ -64,6 +64,7 @@ studies:
       tuning: {seeds: 1, methods: [fedswe_k0, fedavg_active, fedavg_all, fedau, f3ast, fedavg_known, mifa]}
       local_rates: {skip: false}
       server_rates: {skip: false}
+      own_seeds: {skip: false, seeds: 3}
       cyclic_start: {skip: false}
       cyclic_start_seeds: {skip: false}
   dflaa:

@@ -203,6 +203,15 @@ experiments:
         cifar10: {every: 10, accuracy: [15, 30, 45, 60]}
         cinic10: {every: 20, accuracy: [10, 20, 30, 40]}
       chance: 10              # chance level, in %. Targets up to this count as met at the start
+  # Three cells of Table 2, with partitions and availabilities that are not the authors' (docs/results/fedswe.md).
+  own_seeds:
+    title: Staircase availability with our own seeds
+    audit: true
+    setting: {partition: {draws: null}}
+    factors: {task: [cifar10], availability: [staircase]}
+    methods: [fedau, fedswe_km, fedswe_k0]
+    analysis: {baseline: [fedau]}
+    skip: true                # but for the scales that ask for it
   nonstationarity:
     title: Degree of non-stationarity
     setting: {task: svhn}

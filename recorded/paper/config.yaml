@@ -7,28 +7,17 @@ describe: []
 device: auto
 local:
   cifar10: sha256:b5f711cb3b9e425a3a2057e5802eff73be669b7f88f7aaa6624793c07a8968c8
-  flash_timers: sha256:a4b0f08431e07174abfc86ce01d07904877880fa069a7deae52ae9b13141ef98
+  flash_timers: not used
   emnist: sha256:6683e29ae1c8565060c3024af8b20857d8e4857f090635493417ac585447fea1
   cifar100: sha256:f6fb7af7111d08f831aea99ae5b5f7442cc62b8c11cd338397eb27b0aac0e552
   flash_matrix: sha256:0e1fd495d897be617a5b0bb280dd6c43b16774b4b22a7c5ae67b88d7d4285c84
 offline: true
 overrides:
   fedswe:
-    experiments:
-      dynamics:
-        factors:
-          task:
-          - cifar10
-          availability:
-          - staircase
-        methods:
-        - fedau
-        - fedswe_km
-        - fedswe_k0
-        seeds: 3
-        analysis:
-          baseline:
-          - fedau
+    presets:
+      task:
+        cifar10:
+          dataset: cifar10
 plugins: []
 scale: paper
 studies:
@@ -7369,6 +7358,16 @@ study_settings:
         note: The paper's own results for 50 and 300 clients are in Table 16.
   fedswe:
     title: 'FedSWE: federated learning under non-stationary client availability'
+    paper:
+      title: 'Resilience Beyond Stationary Client Unavailability: Unlocking Efficient
+        and Unbiased Federated Learning'
+      authors:
+      - Ming Xiang
+      - Stratis Ioannidis
+      - Edmund Yeh
+      - Carlee Joe-Wong
+      - Lili Su
+      url: https://arxiv.org/abs/2609.04763
     idea: Clients scale their updates by the rounds they missed, so the server does
       not favour those often online.
     engine: server
@@ -7383,6 +7382,7 @@ study_settings:
         kind: dirichlet_common_test
         alpha: 0.1
         class_groups: 1
+        draws: fedawe
       availability: sine
       training:
         steps: 10
@@ -7413,6 +7413,7 @@ study_settings:
           head_init: kaiming
           training.augmentation: image
           training.order: fresh
+          dataset.normalisation: null
         only_clipping:
           training.clip_norm: null
           rule.innovation_clip: 0.5
@@ -7421,6 +7422,7 @@ study_settings:
           head_init: kaiming
           training.augmentation: image
           training.order: fresh
+          dataset.normalisation: null
         only_evaluated_model:
           training.clip_norm: 0.5
           rule.innovation_clip: null
@@ -7429,6 +7431,7 @@ study_settings:
           head_init: kaiming
           training.augmentation: image
           training.order: fresh
+          dataset.normalisation: null
         only_probabilities:
           training.clip_norm: 0.5
           rule.innovation_clip: null
@@ -7437,6 +7440,7 @@ study_settings:
           head_init: kaiming
           training.augmentation: image
           training.order: fresh
+          dataset.normalisation: null
         only_initialisation:
           training.clip_norm: 0.5
           rule.innovation_clip: null
@@ -7445,6 +7449,7 @@ study_settings:
           head_init: pytorch
           training.augmentation: image
           training.order: fresh
+          dataset.normalisation: null
         only_augmentation:
           training.clip_norm: 0.5
           rule.innovation_clip: null
@@ -7453,6 +7458,7 @@ study_settings:
           head_init: kaiming
           training.augmentation: batch
           training.order: fresh
+          dataset.normalisation: null
         only_batches:
           training.clip_norm: 0.5
           rule.innovation_clip: null
@@ -7461,9 +7467,20 @@ study_settings:
           head_init: kaiming
           training.augmentation: image
           training.order: persistent
+          dataset.normalisation: null
       task:
         svhn:
-          dataset: svhn
+          dataset:
+            kind: svhn
+            normalisation:
+              mean:
+              - 0.4376821
+              - 0.4437697
+              - 0.47280442
+              std:
+              - 0.19803012
+              - 0.20101562
+              - 0.19703614
           model: cnn_svhn
           training.flip: false
         cifar10:
@@ -7471,19 +7488,59 @@ study_settings:
           model: cnn_cifar10
           evaluation.every: 10
         cinic10:
-          dataset: cinic10
+          dataset:
+            kind: cinic10
+            normalisation:
+              mean:
+              - 0.47889522
+              - 0.47227842
+              - 0.43047404
+              std:
+              - 0.24205776
+              - 0.23828046
+              - 0.25874835
           model: cnn_cinic10
         svhn_long:
-          dataset: svhn
+          dataset:
+            kind: svhn
+            normalisation:
+              mean:
+              - 0.4376821
+              - 0.4437697
+              - 0.47280442
+              std:
+              - 0.19803012
+              - 0.20101562
+              - 0.19703614
           model: cnn_svhn
           training.flip: false
           rounds: 10000
         cifar10_long:
-          dataset: cifar10
+          dataset:
+            kind: cifar10
+            normalisation:
+              mean:
+              - 0.4914
+              - 0.4822
+              - 0.4465
+              std:
+              - 0.2023
+              - 0.1994
+              - 0.201
           model: cnn_cifar10
           rounds: 20000
         cifar10_start:
-          dataset: cifar10
+          dataset:
+            kind: cifar10
+            normalisation:
+              mean:
+              - 0.4914
+              - 0.4822
+              - 0.4465
+              std:
+              - 0.2023
+              - 0.1994
+              - 0.201
           model: cnn_cifar10
           rounds: 1000
     named:
@@ -7678,26 +7735,6 @@ study_settings:
       fedvarp:
         rule:
           kind: fedvarp
-        choose:
-          setting:
-            task: cifar10
-            availability: sine
-            rounds: 500
-          seeds:
-          - 1000
-          tail: 50
-          key: training.learning_rate
-          candidates:
-          - 0.05
-          - 0.1
-          chosen: 0.1
-          grid:
-          - 0.0005
-          - 0.001
-          - 0.005
-          - 0.01
-          - 0.05
-          - 0.1
       fedprox:
         rule:
           kind: fedprox
@@ -7840,13 +7877,23 @@ study_settings:
         title: The methods under changing availability
         factors:
           task:
+          - svhn
           - cifar10
+          - cinic10
           availability:
+          - stationary
           - staircase
+          - sine
         methods:
-        - fedau
-        - fedswe_km
         - fedswe_k0
+        - fedswe_km
+        - fedavg_active
+        - fedavg_all
+        - fedau
+        - f3ast
+        - fedavg_known
+        - mifa
+        - fedvarp
         analysis:
           tables:
           - accuracy_table
@@ -7874,8 +7921,32 @@ study_settings:
               - 30
               - 40
           chance: 10
+        seeds:
+        - 3
+        - 4
+        - 6
+        - 100
+        - 101
+        - 102
+      own_seeds:
+        title: Staircase availability with our own seeds
+        audit: true
+        setting:
+          partition:
+            draws: null
+        factors:
+          task:
+          - cifar10
+          availability:
+          - staircase
+        methods:
+        - fedau
+        - fedswe_km
+        - fedswe_k0
+        analysis:
           baseline:
           - fedau
+        skip: false
         seeds: 3
       nonstationarity:
         title: Degree of non-stationarity
@@ -7900,7 +7971,15 @@ study_settings:
           figures:
           - accuracy_over_time
           - accuracy_by_level
-        seeds: 8
+        seeds:
+        - 3
+        - 4
+        - 6
+        - 100
+        - 101
+        - 102
+        - 103
+        - 104
       heterogeneity:
         title: Heterogeneity of the clients' data
         setting:
@@ -7924,7 +8003,15 @@ study_settings:
           figures:
           - accuracy_over_time
           - accuracy_by_level
-        seeds: 8
+        seeds:
+        - 3
+        - 4
+        - 6
+        - 100
+        - 101
+        - 102
+        - 103
+        - 104
       bias:
         title: FedAvg as availability varies more over time
         setting:
@@ -8101,6 +8188,10 @@ study_settings:
           figures:
           - accuracy_over_time
         skip: false
+        seeds:
+        - 3
+        - 4
+        - 6
       gfedavg_dynamics:
         title: gFedAvg in all settings of Table 2
         audit: true
@@ -8120,7 +8211,13 @@ study_settings:
           figures:
           - accuracy_over_time
         skip: false
-        seeds: 6
+        seeds:
+        - 3
+        - 4
+        - 6
+        - 100
+        - 101
+        - 102
       gfedavg_periodic:
         title: gFedAvg under cyclic participation
         audit: true
@@ -8178,6 +8275,10 @@ study_settings:
           figures:
           - paired_differences
           published: null
+        seeds:
+        - 3
+        - 4
+        - 6
       tuning:
         title: Learning rates after 500 rounds
         setting:
@@ -8538,6 +8639,9 @@ study_settings:
           metrics:
           - train
           - test
+        note: The staircase and the sine both keep 70 % of the availability, yet most
+          published staircase values are close to the stationary ones. This is an
+          observation, which the claim F2-all-staircase tests.
       figure_14:
         title: The classes of 20 clients under Dirichlet(α = 0.1)
         figure:
@@ -8625,8 +8729,7 @@ study_settings:
             - 0.1
             - 0.5
             - 0.9
-        note: A box marks a round in which the client is available. The study's own
-          code draws this sample with the first seed.
+        note: The study's own code draws this sample with the first seed.
       table_7:
         title: First round to reach a test accuracy under sine availability
         experiment: dynamics
@@ -8767,9 +8870,6 @@ only:
 - sfg/figure_2:cifar10:availability=bursty_0.8:method=receiver_kept+age_cut+sfg_cut_10+placebo_cut
 - sfg/table_3:cifar10:availability=hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
 - sfg/table_3:cifar100:availability=bursty_0.8:method=dfedavg+aoi_ipw+sfg_cut
-- fedswe/dynamics:method=fedau
-- fedswe/dynamics:method=fedau+fedswe_km
-- fedswe/dynamics
 - dflaa/table_6
 - dflaa/table_3:emnist
 - dflaa/soft_dsgd
@@ -8781,6 +8881,7 @@ only:
 - sfg/table_3:cifar10:availability=iid_0.6+bursty_0.6+bursty_0.8+hetero_0.6+hetero_0.77:method=dfedavg+aoi_ipw+sfg_cut
 - sfg/main:cifar10:availability=iid_0.6+bursty_0.6+bursty_0.8+hetero_0.6+hetero_0.77:method=always_on
 - sfg/flash_stand_in
+- fedswe/own_seeds
 left_out:
 - dflaa/loss
 - dflaa/protocols
@@ -8832,6 +8933,7 @@ left_out:
 - sfg/returning
 - sfg/order_of_a_round
 - sfg/margins
+- fedswe/dynamics
 - fedswe/nonstationarity
 - fedswe/heterogeneity
 - fedswe/bias

@@ -118,7 +118,7 @@ def test_every_recorded_finding_has_curves_and_a_command_for_its_own_runs():
 def test_the_findings_of_the_readme_have_the_recorded_outcomes_and_numbers():
     leads = {study: each.finding.lead for (study, _), each in recorded_findings().items()}
     sfg, dflaa, sine = leads["sfg"], leads["dflaa"], leads["fedswe"]
-    staircase = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == "F2-staircase")
+    staircase = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == "F2-own-seeds")
     scores = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'soft_dsgd'")
     means = scores.groupby(["method", "setting"])["score"].mean()
     gains = means["dflaa"] - means["soft_dsgd"]
@@ -175,7 +175,7 @@ def test_sfgs_accuracies_are_as_close_to_the_published_ones_as_stated():
 
 
 def test_the_interval_of_k_0_includes_its_published_lead():
-    claim = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == "F2-staircase-k0")
+    claim = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == "F2-own-seeds-k0")
     assert claim.low < claim.published < claim.high
 
 
@@ -304,9 +304,11 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
     assert f"{-claims['D3-necessary'].ours:.2f} points behind inverse weighting alone" in page
 
 
-@pytest.mark.parametrize("folder", [SHIPPED, FULL_CPU], ids=["staircase", "sine"])
-def test_fedswes_cells_pass_calibration_as_stated(folder):
-    passed = pd.read_csv(folder / "calibration.csv").query("experiment == 'fedswe/dynamics'")["passed"]
+@pytest.mark.parametrize(
+    ("folder", "name"), [(SHIPPED, "fedswe/own_seeds"), (FULL_CPU, "fedswe/dynamics")], ids=["staircase", "sine"]
+)
+def test_fedswes_cells_pass_calibration_as_stated(folder, name):
+    passed = pd.read_csv(folder / "calibration.csv").query("experiment == @name")["passed"]
     assert set(passed) == {True}
 
 
@@ -548,7 +550,7 @@ def assert_same_evidence(remade, scale, evidence, shipped):
 def test_every_headline_claim_is_decided_or_says_what_it_needs():
     claims = pd.read_csv(SHIPPED / "claims.csv").query("n > 0")
     assert set(claims.query("experiment != 'nodes'")["fidelity"]) <= {"reduced", "as published"}
-    has_three_seeds = claims["experiment"].isin(["nodes", "dynamics"])  # DFL-AA's Figure 6 and FedSWE's Table 2
+    has_three_seeds = claims["experiment"].isin(["nodes", "own_seeds"])  # DFL-AA's Figure 6 and FedSWE's staircase
     assert claims.loc[~has_three_seeds, "n"].min() >= 5
     assert set(claims.loc[has_three_seeds, "n"]) == {3}
     still_open = claims.query("family == 'headline' and verdict in ['unresolved', 'direction holds, size open']")
@@ -560,7 +562,7 @@ def test_every_headline_claim_is_decided_or_says_what_it_needs():
     [
         (FULL_CPU, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
         (SHIPPED, "D3-emnist-50", "loss=0.5", "dflaa", "swift"),
-        (SHIPPED, "F2-staircase", "staircase", "fedswe_km", "fedau"),
+        (SHIPPED, "F2-own-seeds", "staircase", "fedswe_km", "fedau"),
         (SHIPPED, "S3", "iid|bursty|hetero", "sfg_cut", "dfedavg"),
     ],
 )

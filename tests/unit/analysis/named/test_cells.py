@@ -7,6 +7,7 @@ import pytest
 from outagefl.analysis.measurements.cells import CellFinder
 from outagefl.execution.project import Project
 from outagefl.study.config import read_study
+from outagefl.study.formats.result import NamedResult
 from tests.unit.study.test_config import CONFIG
 
 FIVE, TEN = tuple(range(100, 105)), tuple(range(100, 110))
@@ -69,3 +70,22 @@ def test_the_figures_of_cyclic_participation_show_every_run_that_is_trained_for_
     assert set().union(*shown.values()) == {run for each in short for run, _ in each.members}
     assert len(shown["figure_10_start"]) == 6
     assert shown["figure_10_start"] == shown["figure_10_windows"]
+
+
+def fedswe_experiment(name, **overrides):
+    config = {"scale": "paper", "studies": ["fedswe"], "device": "cpu", "overrides": {"fedswe": overrides}}
+    return Project.resolve(config).whole_plan().experiments[f"fedswe/{name}"]
+
+
+def trained_methods_of_table_2(*experiments):
+    study = read_study(CONFIG / "studies/fedswe.yaml")
+    cells = CellFinder("fedswe", study, experiments).cells(NamedResult.model_validate(study["results"]["table_2"]))
+    return {cell.method for cell in cells if cell.runs}
+
+
+def test_a_table_does_not_rank_runs_with_another_normalisation_beside_those_with_the_papers():
+    standardised = fedswe_experiment("own_seeds", presets={"task": {"cifar10": {"dataset": "cifar10"}}})
+    dynamics = fedswe_experiment("dynamics")
+    one_method = replace(dynamics, members=[each for each in dynamics.members if each[1].method == "fedavg_all"])
+    assert trained_methods_of_table_2(standardised) == {"fedau", "fedswe_k0", "fedswe_km"}
+    assert trained_methods_of_table_2(standardised, one_method) == {"fedavg_all"}

@@ -129,3 +129,17 @@ def test_the_picture_is_put_into_words_without_single_seeds():
     assert "baselines within 0.3 points of theirs" in sentences[0]
     assert "(Mine on digits), all 3 lie within 3.0 points" in sentences[1]
     assert "single seed" in sentences[2]
+
+
+@pytest.mark.parametrize(
+    ("verdict", "ours", "opening"),
+    [
+        ("not reproduced", 3.0, "The published staircase results do not fit the stated dynamics: these cost"),
+        ("reproduced", 0.25, "The staircase dynamics cost"),
+    ],
+)
+def test_the_staircase_results_are_called_unfit_only_if_their_claim_fails(scales, verdict, ours, opening):
+    values = {"verdict": verdict, "ours": ours, "low": ours - 0.5, "high": ours + 0.5, "level": 0.95, "n": 3}
+    text = said("fedswe", with_claim(scales, "F2-all-staircase", **values))
+    assert f"{opening} FedAvg (all) {ours} points" in text
+    assert ("do not fit" in text) == (verdict == "not reproduced")

@@ -123,6 +123,9 @@ class CellFinder:
     A cell takes every run that trains as the paper's does, from whichever experiment. If there is none, it takes the
     runs at its place in its own experiment, which a scale or an override has then changed.
 
+    The runs of earlier releases normalise images by their own statistics. Cells take such runs from other experiments
+    only if none of them has a run with the paper's normalisation, so that the two kinds are not ranked together.
+
     Seeds beyond those of its own experiment count only if all of that experiment's trained cells in the result have
     them. Otherwise a difference between two cells could come from their seeds.
 
@@ -155,15 +158,21 @@ class CellFinder:
             if order := result.methods:
                 settings = list(dict.fromkeys(tuple(each.factors.values()) for each in members))
                 members.sort(key=lambda each: (settings.index(tuple(each.factors.values())), order.index(each.method)))
-            found = [self._cell(name, member) for member in members]
+            found = self._filled(name, members)
             cells += _with_comparable_seeds(found, self._own_seeds.get(name, set()))
         return cells
 
-    def _cell(self, experiment: str, member: ExperimentRun) -> Cell:
-        in_place = self._by_place.get(_place(experiment, member.factors, member.method), {})
-        measured = without_option(member.spec, NORMALISATION)  # as in the runs of earlier releases
-        runs = self._alike(member.spec) or self._alike(measured) or in_place
-        return Cell(experiment, member.factors, member.method, member.spec, sorted(runs.items()))
+    def _filled(self, experiment: str, members: Sequence[ExperimentRun]) -> list[Cell]:
+        """Return the cells of these members, each with its runs."""
+        alike = [self._alike(each.spec) for each in members]
+        if not any(alike):
+            alike = [self._alike(without_option(each.spec, NORMALISATION)) for each in members]
+        cells = []
+        for member, runs in zip(members, alike, strict=True):
+            in_place = self._by_place.get(_place(experiment, member.factors, member.method), {})
+            by_seed = sorted((runs or in_place).items())
+            cells.append(Cell(experiment, member.factors, member.method, member.spec, by_seed))
+        return cells
 
     def _alike(self, spec: Spec) -> dict[int, str]:
         """Return the runs that train as this spec does, by seed."""
