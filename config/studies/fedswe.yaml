@@ -210,7 +210,8 @@ experiments:
     setting: {partition: {draws: null}}
     factors: {task: [cifar10], availability: [staircase]}
     methods: [fedau, fedswe_km, fedswe_k0]
-    analysis: {baseline: [fedau]}
+    # By naming the study's table, this audit enters the report's comparison with published accuracies.
+    analysis: {baseline: [fedau], published: config/published/fedswe.csv}
     skip: true                # but for the scales that ask for it
   nonstationarity:
     title: Degree of non-stationarity

@@ -7946,6 +7946,7 @@ study_settings:
         analysis:
           baseline:
           - fedau
+          published: config/published/fedswe.csv
         skip: false
         seeds: 3
       nonstationarity:

@@ -68,6 +68,15 @@ def test_a_recorded_cell_counts_once_with_all_its_seeds(judged):
 
 
 @pytest.mark.slow
+def test_an_audit_with_the_studys_own_table_counts_and_is_no_stand_in(judged):
+    values = reproduced_values(judged, ["paper"])
+    staircase = {value.method: value for value in values if value.setting.startswith("CIFAR-10, staircase")}
+    for method in ("fedau", "fedswe_km", "fedswe_k0"):
+        assert {100, 101, 102} <= staircase[method].scores.keys()
+        assert not staircase[method].is_stand_in
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("change", [{"rounds": 30, "horizon": 30}, {"model": {"kind": "other"}}, {"order": "other"}])
 def test_shorter_or_other_runs_do_not_count(judged, change, monkeypatch):
     spec_of = reproduced.runs.spec_of

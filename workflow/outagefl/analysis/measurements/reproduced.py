@@ -135,7 +135,7 @@ class _Experiment:
                 is_baseline=run.method in baselines,
                 published=float(fact["mean"]),
                 scores=dict(zip(scores["seed"], scores["value"], strict=True)),
-                is_stand_in=_is_audit(self.full) or any(map(marks_stand_in, notes)),
+                is_stand_in=_stands_in(self.full) or any(map(marks_stand_in, notes)),
                 is_read_from_figure=bool(fact.get(READ_FROM)),
             )
 
@@ -157,11 +157,21 @@ def _experiments(results: Path, scale: str) -> Iterator[_Experiment]:
 
 
 def _is_comparable(full: FullExperiment, published: str | None) -> bool:
-    """An audit has settings of our own. It counts only if it has its own table, which says what it stands in for."""
+    """An audit has settings of our own. It counts only if it names a table of published values itself."""
     if not published or full.settings.get("demonstration"):
         return False
+    return not _is_audit(full) or _named_table(full) is not None
+
+
+def _stands_in(full: FullExperiment) -> bool:
+    """An audit with the study's table repeats a setting of the paper. With another table, it stands in for one."""
+    return _is_audit(full) and _named_table(full) != full.settings["analysis"].get("published")
+
+
+def _named_table(full: FullExperiment) -> str | None:
     declared = full.settings["experiments"].get(full.name, {})
-    return not _is_audit(full) or "published" in declared.get("analysis", {})
+    table: str | None = declared.get("analysis", {}).get("published")
+    return table
 
 
 def _is_audit(full: FullExperiment) -> bool:
