@@ -269,6 +269,15 @@ def test_the_packaged_tables_give_no_note_and_calibration_needs_a_table(name, ex
     assert "analysis.published" in next(published_notes(name, study, specs))
 
 
+@pytest.mark.parametrize(("skip", "warnings"), [(True, 1), (False, 0)])
+def test_an_experiments_own_table_gives_calibration_an_effect_unless_it_is_skipped(skip, warnings):
+    study = read_study(CONFIG / "studies" / "fedswe.yaml")
+    experiments = study["experiments"] | {"own_seeds": study["experiments"]["own_seeds"] | {"skip": skip}}
+    without_table = {**study, "analysis": study["analysis"] | {"published": None}, "experiments": experiments}
+    notes = list(published_notes("fedswe", without_table))
+    assert ["calibration: has no effect" in note for note in notes] == [True] * warnings
+
+
 @pytest.mark.parametrize("table", ["config/published/dflaa.csv", None])
 def test_a_replaced_table_is_named(table):
     full = read_study(CONFIG / "studies" / "fedswe.yaml")

@@ -63,7 +63,7 @@ def published_notes(
     analyses = [part.get("analysis", {}) for part in (study, *study["experiments"].values())]
     # A scale may have removed the experiments that a packaged study calibrates, which is no mistake.
     is_whole = packaged_studies().get(name, study)["experiments"].keys() <= study["experiments"].keys()
-    if is_whole and "calibration" in study and not any(analysis.get("published") for analysis in analyses):
+    if is_whole and "calibration" in study and not _has_published_values(study):
         yield f"{name}.calibration: has no effect without a table of published values under analysis.published"
     keys = {key for spec in specs for key in dotted_keys(spec)}
     for key, own_columns in TABLES.items():
@@ -82,6 +82,12 @@ def published_notes(
                     *_protocol_problems(table, study.get("presets", {}).get(PROTOCOL, {})),
                 )
                 yield from (f"{path}: {problem}" for problem in problems)
+
+
+def _has_published_values(study: StudyContent) -> bool:
+    """Return whether the study names a table of published values, or one of its experiments that is not skipped."""
+    planned = [each for each in study["experiments"].values() if not each.get("skip", False)]
+    return any(part.get("analysis", {}).get("published") for part in (study, *planned))
 
 
 def _sizes_of(name: str, settings: Settings, folder: Path) -> Iterator[StudyContent]:
