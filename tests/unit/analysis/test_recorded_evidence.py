@@ -5,6 +5,7 @@ import math
 import re
 import runpy
 import shutil
+from dataclasses import replace
 
 import pandas as pd
 import pytest
@@ -103,6 +104,19 @@ def test_shared_runs_are_left_out_only_if_no_experiment_shows_them_and_count_onc
     tau, loss = listings["dflaa/tau"], listings["dflaa/loss"]
     assert merge([tau], RECORDED).notes == ["Left out of dflaa/tau, until all cells have the same seeds: 5 runs."]
     assert merge([tau, loss], RECORDED).notes == []
+
+
+@pytest.mark.parametrize("newest", ["sfg/main", "sfg/flash_stand_in"])
+def test_a_local_source_keeps_its_checksum_beside_a_listing_that_has_not_used_it(newest):
+    listings = {each.name: each for each in read_listings(RECORDED / "paper")}
+    used, unused = "sha256:1234", "not used"
+    chosen = []
+    for name, checksum in (("sfg/flash_stand_in", used), ("sfg/main", unused)):
+        listing = listings[name]
+        local = {"flash_timers": checksum, "svhn": unused}
+        setup = replace(listing.setup, settings=listing.setup.settings | {"local": local})
+        chosen.append(replace(listing, setup=setup, written="2001" if name == newest else "2000"))
+    assert merge(chosen, RECORDED).settings["local"] == {"flash_timers": used, "svhn": unused}
 
 
 def test_every_recorded_finding_has_curves_and_a_command_for_its_own_runs():

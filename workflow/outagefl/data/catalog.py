@@ -21,6 +21,7 @@ from outagefl.study.catalog_layers import read_catalog
 from outagefl.study.formats import sources as formats
 
 CACHE = Path("results/.cache/checksums")
+NOT_USED = "not used"  # recorded in place of the checksum of a local source that no run reads
 _unsaved: dict[Path, str] = {}  # the answers that ``remembered`` could not write
 
 
@@ -170,7 +171,7 @@ def without_paths(settings: Mapping[str, Any], planned: Mapping[str, Source]) ->
         settings: The configuration.
         planned: The sources that the plan uses, by name. Other local sources are recorded as ``not used``.
     """
-    local = {name: planned[name].identity if name in planned else "not used" for name in settings.get("local", {})}
+    local = {name: planned[name].identity if name in planned else NOT_USED for name in settings.get("local", {})}
     folders = {key: [Path(folder).name for folder in settings[key]] for key in ("plugins", "reuse") if key in settings}
     return {**settings, "local": local, **folders}
 

@@ -12,6 +12,7 @@ from outagefl.analysis.steps.planning import PARTIAL
 from outagefl.analysis.steps.stored.earlier_indexes import earlier_listings
 from outagefl.analysis.steps.stored.identity import RecordedIdentities
 from outagefl.analysis.steps.stored.listings import ListedRun, Listing, Setup, joined, read_listings
+from outagefl.data.catalog import NOT_USED
 from outagefl.data.notes import format_count, format_names
 from outagefl.execution.selection.entries import OnlyEntry
 from outagefl.execution.store.run_store import RunStore
@@ -216,13 +217,24 @@ def _gathered(contents: Sequence[Mapping[str, Any]], keys: Iterable[str]) -> dic
 
 
 def _configuration(setups: Sequence[Setup]) -> dict[str, Any]:
-    settings = _gathered([each.settings for each in setups], ("overrides", "local", "local_names"))
+    settings = _gathered([each.settings for each in setups], ("overrides", "local_names"))
+    settings["local"] = _local_checksums(setups)
     for key in ("studies", "plugins", "warnings"):
         if entries := joined(each.settings.get(key, ()) for each in reversed(setups)):
             settings[key] = entries
     recorded = {each.study for each in setups}
     studies = [study for study in settings["studies"] if study in recorded]
     return settings | {"studies": studies, "study_settings": {}}
+
+
+def _local_checksums(setups: Sequence[Setup]) -> dict[str, str]:
+    """Return each local source's checksum from the first setup that has used it."""
+    checksums: dict[str, str] = {}
+    for setup in setups:
+        for name, checksum in setup.settings.get("local", {}).items():
+            if checksums.get(name, NOT_USED) == NOT_USED:
+                checksums[name] = checksum
+    return checksums
 
 
 def _full_study(setups: Sequence[Setup]) -> dict[str, Any] | None:
