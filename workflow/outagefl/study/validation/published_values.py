@@ -85,7 +85,7 @@ def published_notes(
 
 
 def _has_published_values(study: StudyContent) -> bool:
-    """Return whether the study names a table of published values, or one of its experiments that is not skipped."""
+    """Return whether a table of published values is named by the study or by an experiment that is not skipped."""
     planned = [each for each in study["experiments"].values() if not each.get("skip", False)]
     return any(part.get("analysis", {}).get("published") for part in (study, *planned))
 
