@@ -444,7 +444,7 @@ results:
     table: {rows: [availability, method], columns: [task], metrics: [train, test]}
     note: >-
       The staircase and the sine both keep 70 % of the availability, yet most published staircase values are close to the
-      stationary ones. This is an observation, which the claim F2-all-staircase tests.
+      stationary ones. The claim F2-all-staircase tests whether they fit the stated dynamics.
   figure_14:
     title: The classes of 20 clients under Dirichlet(α = 0.1)
     figure:
@@ -493,6 +493,12 @@ results:
     title: Accuracy on SVHN by the heterogeneity α of the clients' data
     experiment: heterogeneity
     table: {rows: [method], columns: [partition.alpha], metrics: [train, test]}
+  table_2_own_seeds:
+    label: Table 2, with our own seeds
+    title: Accuracy on CIFAR-10 under staircase availability
+    experiment: own_seeds
+    table: {rows: [method], columns: [task], metrics: [train, test]}
+    note: These runs have other partitions and availabilities than those of Table 2, so the two are not compared.
   # The beginning of three figures, for a CPU. A figure uses only the seeds that all its lines have, so FedAvg, with its
   # single seed, gets a version of Figure 10 of its own.
   figure_6_start:
