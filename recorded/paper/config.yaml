@@ -14,10 +14,12 @@ local:
 offline: true
 overrides:
   fedswe:
-    presets:
-      task:
-        cifar10:
-          dataset: cifar10
+    experiments:
+      dynamics:
+        seeds:
+        - 3
+        - 4
+        - 6
 plugins: []
 scale: paper
 studies:
@@ -7484,7 +7486,17 @@ study_settings:
           model: cnn_svhn
           training.flip: false
         cifar10:
-          dataset: cifar10
+          dataset:
+            kind: cifar10
+            normalisation:
+              mean:
+              - 0.4914
+              - 0.4822
+              - 0.4465
+              std:
+              - 0.2023
+              - 0.1994
+              - 0.201
           model: cnn_cifar10
           evaluation.every: 10
         cinic10:
@@ -7925,9 +7937,6 @@ study_settings:
         - 3
         - 4
         - 6
-        - 100
-        - 101
-        - 102
       own_seeds:
         title: Staircase availability with our own seeds
         audit: true
@@ -8641,8 +8650,8 @@ study_settings:
           - train
           - test
         note: The staircase and the sine both keep 70 % of the availability, yet most
-          published staircase values are close to the stationary ones. This is an
-          observation, which the claim F2-all-staircase tests.
+          published staircase values are close to the stationary ones. The claim F2-all-staircase
+          tests whether they fit the stated dynamics.
       figure_14:
         title: The classes of 20 clients under Dirichlet(α = 0.1)
         figure:
@@ -8773,6 +8782,20 @@ study_settings:
           metrics:
           - train
           - test
+      table_2_own_seeds:
+        label: Table 2, with our own seeds
+        title: Accuracy on CIFAR-10 under staircase availability
+        experiment: own_seeds
+        table:
+          rows:
+          - method
+          columns:
+          - task
+          metrics:
+          - train
+          - test
+        note: These runs have other partitions and availabilities than those of Table
+          2, so the two are not compared.
       figure_6_start:
         label: Figure 6, first 1,000 rounds
         title: Consensus error of FedSWE on CIFAR-10 under cyclic participation, by
@@ -8883,6 +8906,7 @@ only:
 - sfg/main:cifar10:availability=iid_0.6+bursty_0.6+bursty_0.8+hetero_0.6+hetero_0.77:method=always_on
 - sfg/flash_stand_in
 - fedswe/own_seeds
+- fedswe/table_2:cifar10:availability=stationary+staircase:method=fedavg_all
 left_out:
 - dflaa/loss
 - dflaa/protocols

@@ -960,8 +960,8 @@ study_settings:
           - train
           - test
         note: The staircase and the sine both keep 70 % of the availability, yet most
-          published staircase values are close to the stationary ones. This is an
-          observation, which the claim F2-all-staircase tests.
+          published staircase values are close to the stationary ones. The claim F2-all-staircase
+          tests whether they fit the stated dynamics.
       figure_14:
         title: The classes of 20 clients under Dirichlet(α = 0.1)
         figure:
@@ -1092,6 +1092,20 @@ study_settings:
           metrics:
           - train
           - test
+      table_2_own_seeds:
+        label: Table 2, with our own seeds
+        title: Accuracy on CIFAR-10 under staircase availability
+        experiment: own_seeds
+        table:
+          rows:
+          - method
+          columns:
+          - task
+          metrics:
+          - train
+          - test
+        note: These runs have other partitions and availabilities than those of Table
+          2, so the two are not compared.
       figure_6_start:
         label: Figure 6, first 1,000 rounds
         title: Consensus error of FedSWE on CIFAR-10 under cyclic participation, by
