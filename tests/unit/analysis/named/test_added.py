@@ -86,6 +86,19 @@ def test_the_latex_table_is_ready_for_a_paper_and_the_page_says_how_to_train_the
     assert "not trained" in page.full
 
 
+@pytest.mark.parametrize(
+    ("overrides", "subject"),
+    [
+        ({}, None),
+        ({"setting": {"training": {"steps": 3}}}, "The runs"),
+        ({"methods": {"mine": MINE, "sfg": {"training": {"steps": 3}}}}, "Some runs"),
+    ],
+)
+def test_a_table_says_whether_all_or_only_some_runs_differ_from_the_paper(overrides, subject):
+    text = write(small(**overrides), "table_1")["tex"].read_text()
+    assert re.findall(r"(\w+ runs) are not as in the paper", text) == ([subject] if subject else [])
+
+
 def test_the_differences_are_paired_and_corrected_over_all_rows_and_settings():
     table = pd.read_csv(write(small(), "table_1_differences")["csv"])
     assert list(table["baseline"]) == ["dfedavg", "sfg", "local"] * 3

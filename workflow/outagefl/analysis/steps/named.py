@@ -3,6 +3,7 @@
 import shutil
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
+from itertools import chain
 from pathlib import Path
 
 from matplotlib.figure import Figure
@@ -14,6 +15,7 @@ from outagefl.analysis.figures.engine.named import draw
 from outagefl.analysis.figures.standard.leaderboard import draw_leaderboard
 from outagefl.analysis.measurements.cells import Cells
 from outagefl.analysis.measurements.coverage import Coverage
+from outagefl.analysis.measurements.differences import Difference
 from outagefl.analysis.measurements.fidelity import AS_PUBLISHED, Fidelity, run_differences
 from outagefl.analysis.measurements.runs import data_note, spec_of
 from outagefl.analysis.tables.engine.named import tabulate
@@ -51,10 +53,7 @@ class NamedFiles:
 
     def show_runs(self, cells: Cells, *, is_rehearsal: bool) -> None:
         """Write the table or figure of the runs in some cells."""
-        notes = []
-        deviations = REHEARSAL if is_rehearsal else _deviations(cells)
-        if deviations:
-            notes.append(f"The runs are {deviations}.")
+        notes = [f"The runs are {REHEARSAL}."] if is_rehearsal else _deviation_notes(cells)
         notes += added_notes(cells)
         data = data_note(cells.index(), cells.root)
         if self.result.differences:
@@ -148,18 +147,32 @@ class NamedFiles:
         )
 
 
-def _deviations(cells: Cells) -> str:
-    differences = deviations_of(cells)
+def _deviation_notes(cells: Cells) -> list[str]:
+    """Return the note that all or some runs differ from the paper's, or no note if none does."""
+    by_cell = _deviations_by_cell(cells)
+    if not any(by_cell):
+        return []
+    subject = "The runs" if all(by_cell) else "Some runs"
     source = "study" if cells.settings.get("own_settings") else "paper"
-    return f"not as in the {source} ({differences})" if differences else ""
+    return [f"{subject} are not as in the {source} ({_describe(by_cell)})."]
 
 
 def deviations_of(cells: Cells) -> str:
     """Say in which settings the runs differ from the paper's. Empty if they do not."""
-    differences = []
+    return _describe(_deviations_by_cell(cells))
+
+
+def _deviations_by_cell(cells: Cells) -> list[list[Difference]]:
+    """Return, for each trained cell, how its first run differs from the paper's."""
+    by_cell = []
     for cell in cells.cells:
         for seed, path in cell.runs[:1]:
             ours = ExperimentRun(cell.levels, cell.method, seed, spec_of(cells.root / path))
-            differences += run_differences(ours, replace(ours, seed=cell.spec["seed"], spec=cell.spec))
-    fidelity = Fidelity.of(each for each in differences if each.level != AS_PUBLISHED)
+            differences = run_differences(ours, replace(ours, seed=cell.spec["seed"], spec=cell.spec))
+            by_cell.append([each for each in differences if each.level != AS_PUBLISHED])
+    return by_cell
+
+
+def _describe(by_cell: list[list[Difference]]) -> str:
+    fidelity = Fidelity.of(chain.from_iterable(by_cell))
     return describe_differences(fidelity.differences)
