@@ -95,22 +95,39 @@ fedswe:
         when: includes published
         text: These runs have FedSWE's interpolation at k = m = 100. For k = 0, which alone has public code, our staircase interval includes the published lead.
         otherwise: These runs have FedSWE's interpolation at k = m = 100. With k = 0, the lead under the staircase is {difference} ({interval}; published {published}).
+      - claim: F2-stationary
+        when: not tested
+        text: We have not yet tested its lead under stationary availability.
   - says:
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
-        text: "Our sine and staircase runs may understate FedSWE: they lack the authors' normalisation of the images."
+        text: "Our sine and staircase runs of FedSWE may understate it: they lack the authors' normalisation of the images."
       - claim: F2-fedau
         when: other value than chosen
         key: server_learning_rate
         text: The sine runs have the server learning rate {value}, whereas our tuning prefers {chosen}.
-      - claim: F2-all-staircase
-        when: does not hold
-        text: "The published staircase results do not fit the stated dynamics: these cost FedAvg (all) {difference} ({interval}; published {published})."
-        otherwise: The staircase dynamics cost FedAvg (all) {difference} ({interval}; published {published}).
+    details:
+      - claim: F2-own-seeds
+        text: The staircase runs also have our own seeds, so their table is among our audits.
     caveat:
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
-        text: "The gap may be our fault: our runs lack the authors' normalisation of the images."
+        text: "The gap may be our fault: our runs of FedSWE lack the authors' normalisation of the images."
+  - says:
+      - claim: F2-all-staircase
+        when: does not hold
+        text: The paper's staircase results do not fit its stated dynamics.
+      - claim: F2-all-staircase
+        text: On CIFAR-10, the staircase costs FedAvg (all) {difference} ({interval}; published {published}).
+    details:
+      - claim: F2-all-staircase
+        text: >-
+          That is its loss against stationary availability, over {seeds}. These runs have the partitions and availabilities
+          of the authors' code, but the paper does not say which seeds its tables use.
+    caveat:
+      - claim: F2-all-staircase
+        when: does not hold
+        text: The paper's staircase results do not fit its stated dynamics.
   - says:
       - scores: {experiment: cyclic_start_seeds, rule.k: 100}
         against: {rule.k: 0}

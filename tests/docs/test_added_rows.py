@@ -19,10 +19,14 @@ def block_with(text):
 
 @pytest.mark.slow
 @pytest.mark.usefixtures("no_plugins")
-@pytest.mark.parametrize(("study", "reused", "own"), [("sfg", 15, 5), ("fedswe", 9, 3)])
-def test_only_the_added_row_is_missing(tmp_path, monkeypatch, capsys, study, reused, own):
+@pytest.mark.parametrize(
+    ("study", "words", "reused", "own"),
+    [("sfg", "studies: [sfg]", 15, 5), ("fedswe", "method=fedau+", 9, 3), ("fedswe", "method=fedavg_all+", 3, 3)],
+    ids=["sfg", "fedswe, our seeds", "fedswe, the authors' seeds"],
+)
+def test_only_the_added_row_is_missing(tmp_path, monkeypatch, capsys, study, words, reused, own):
     files = {
-        "config/local.yaml": block_with(f"studies: [{study}]"),
+        "config/local.yaml": block_with(words),
         "mine/simulation/rules/gossip/half_life.py": block_with("def scores"),
     }
     for path, text in files.items():

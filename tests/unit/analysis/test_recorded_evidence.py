@@ -194,10 +194,31 @@ def test_the_interval_of_k_0_includes_its_published_lead():
 
 
 def test_k_0_falls_as_far_short_as_k_m():
-    cell = pd.read_csv(SHIPPED / "scores.csv").query("setting == 'task=cifar10 availability=staircase'")
+    cell = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'own_seeds'")
     means = cell.groupby("method")[["score", "published"]].mean()
     short = means["published"] - means["score"]
     assert short["fedswe_k0"] >= short["fedswe_km"] > 3
+
+
+def test_the_staircase_costs_fedavg_over_all_clients_what_the_page_states():
+    runs = pd.read_csv(SHIPPED / "scores.csv").query("experiment == 'dynamics' and method == 'fedavg_all'")
+    by_seed = runs.pivot(index="seed", columns="setting", values="score")
+    stationary, staircase = (by_seed[f"task=cifar10 availability={each}"] for each in ("stationary", "staircase"))
+    losses = stationary - staircase
+    published = runs["published"].mean()  # the same under both dynamics
+    claim = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == "F2-all-staircase")
+    assert list(losses.index) == [3, 4, 6]
+    assert outcome(claim) == FAILS
+    assert (claim.low, claim.high) == pytest.approx(DescrStatsW(losses).tconfint_mean())
+    for words in (
+        f"The staircase costs it {losses.mean():.1f} points",
+        f"Each seed loses {losses.min():.1f} to {losses.max():.1f} points",
+        f"with float32 in both runs, loses {losses[6]:.1f} points",
+        f"a standard deviation of {max(stationary.std(), staircase.std()):.1f} points",
+        f"stationary accuracy is {stationary.mean() - published:.1f} points above",
+    ):
+        assert words in unwrapped(FEDSWE)
+    assert f"[costs it {losses.mean():.1f} points]" in unwrapped(FEDSWE).partition("## Errata")[2]
 
 
 def test_the_recorded_baselines_beside_the_batches_with_replacement_are_as_stated():
@@ -259,7 +280,7 @@ def test_the_tables_show_the_claims_of_joined_folders_once(tmp_path):
 def test_the_origin_says_how_many_runs_have_stand_in_data():
     notes = pd.read_csv(SHIPPED / "origin.csv", index_col="study")["data"]
     runs = pd.read_csv(SHIPPED / "scores.csv").query("study == 'fedswe'").drop_duplicates("run")
-    assert set(runs.loc[runs["data"].isna(), "setting"]) == {"task=cifar10 availability=staircase"}
+    assert set(runs.loc[runs["data"].isna(), "experiment"]) == {"dynamics", "own_seeds"}
     assert notes["fedswe"] == f"In 9 of {len(runs)} runs: images JPEG-recompressed"
     assert notes["dflaa"].startswith("drawn from the test part of EMNIST ByMerge")  # all runs
 
@@ -319,7 +340,9 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
 
 
 @pytest.mark.parametrize(
-    ("folder", "name"), [(SHIPPED, "fedswe/own_seeds"), (FULL_CPU, "fedswe/dynamics")], ids=["staircase", "sine"]
+    ("folder", "name"),
+    [(SHIPPED, "fedswe/own_seeds"), (SHIPPED, "fedswe/dynamics"), (FULL_CPU, "fedswe/dynamics")],
+    ids=["staircase", "the authors' seeds", "sine"],
 )
 def test_fedswes_cells_pass_calibration_as_stated(folder, name):
     passed = pd.read_csv(folder / "calibration.csv").query("experiment == @name")["passed"]
@@ -473,8 +496,9 @@ def assert_all_scales_and_each_thing_once(report):
     assert {"sfg/results/table_3", "sfg/results/figure_2", "fedswe/results/table_2"} <= set(ids)
     assert not [name for name in ids if name.startswith("fedswe/results/table_2/")]
     table = page.split('id="fedswe/results/table_2"')[1].split("<details>")[0]
-    for words in ("are on CIFAR-10 under staircase", "are on CIFAR-10 under sine"):
+    for words in ("under stationary and staircase", "are on CIFAR-10 under sine", "Some runs are not as in the paper"):
         assert words in table
+    assert "fedswe/results/table_2_own_seeds" in ids  # the unfavourable runs stay beside those of Table 2
     assert "not trained" not in table
     assert (report.parent / "combined/fedswe/table_2.csv").is_file()
     assert 'class="notice"' not in page
@@ -485,7 +509,7 @@ def assert_all_scales_and_each_thing_once(report):
         assert packaged_study(study)["paper"]["url"] in summary
         assert all(each.says in summary and each.details in summary for each in recorded.findings)
     first_screen = html.unescape(page[places[0] : places[1]])  # close accuracies alone would mislead
-    for words in ("6 of the paper's 24 settings", "weakens one baseline", "The gap may be our fault"):
+    for words in ("6 of the paper's 24 settings", "weakens one baseline", "may be our fault", "do not fit"):
         assert words in first_screen
     assert "staircase is not among the levels" not in page  # true at scale full_cpu alone
     assert "sfg/results/table_32" not in ids  # nearly empty, so it is only listed
@@ -564,7 +588,7 @@ def assert_same_evidence(remade, scale, evidence, shipped):
 def test_every_headline_claim_is_decided_or_says_what_it_needs():
     claims = pd.read_csv(SHIPPED / "claims.csv").query("n > 0")
     assert set(claims.query("experiment != 'nodes'")["fidelity"]) <= {"reduced", "as published"}
-    has_three_seeds = claims["experiment"].isin(["nodes", "own_seeds"])  # DFL-AA's Figure 6 and FedSWE's staircase
+    has_three_seeds = claims["experiment"].isin(["nodes", "own_seeds", "dynamics"])  # Figure 6 and FedSWE's Table 2
     assert claims.loc[~has_three_seeds, "n"].min() >= 5
     assert set(claims.loc[has_three_seeds, "n"]) == {3}
     still_open = claims.query("family == 'headline' and verdict in ['unresolved', 'direction holds, size open']")
