@@ -87,18 +87,6 @@ fedswe:
         text: With the authors' seeds, its lead under the staircase is {difference} ({interval}; published {published}).
       - claim: F2-stationary
         text: Under stationary availability, its lead is {difference} ({interval}; published {published}).
-    details:
-      - claim: *leads
-        when: smaller lead possible
-        text: Our {seeds} do not rule out a smaller lead, so whether FedSWE leads at all is undecided.
-      - claim: F2-own-seeds-k0
-        when: includes published
-        text: These runs have FedSWE's interpolation at k = m = 100. For k = 0, which alone has public code, our staircase interval includes the published lead.
-        otherwise: These runs have FedSWE's interpolation at k = m = 100. With k = 0, the lead under the staircase is {difference} ({interval}; published {published}).
-      - claim: F2-stationary
-        when: not tested
-        text: We have not yet tested its lead under stationary availability.
-  - says:
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
         text: "Our sine and staircase runs of FedSWE may understate it: they lack the authors' normalisation of the images."
@@ -107,8 +95,18 @@ fedswe:
         key: server_learning_rate
         text: The sine runs have the server learning rate {value}, whereas our tuning prefers {chosen}.
     details:
+      - claim: *leads
+        when: smaller lead possible
+        text: Our {seeds} do not rule out a smaller lead, so whether FedSWE leads at all is undecided.
+      - claim: F2-own-seeds-k0
+        when: includes published
+        text: These runs have FedSWE's interpolation at k = m = 100. For k = 0, which alone has public code, our staircase interval includes the published lead.
+        otherwise: These runs have FedSWE's interpolation at k = m = 100. With k = 0, the lead under the staircase is {difference} ({interval}; published {published}).
       - claim: F2-own-seeds
-        text: The staircase runs also have our own seeds, so their table is among our audits.
+        text: The staircase runs have our own seeds, so their table stands apart from Table 2, among our audits.
+      - claim: F2-stationary
+        when: not tested
+        text: We have not yet tested the lead under stationary availability.
     caveat:
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
@@ -116,18 +114,20 @@ fedswe:
   - says:
       - claim: F2-all-staircase
         when: does not hold
-        text: The paper's staircase results do not fit its stated dynamics.
+        text: &unfit For the one baseline that we tested, the paper's staircase results do not fit its stated dynamics.
       - claim: F2-all-staircase
         text: On CIFAR-10, the staircase costs FedAvg (all) {difference} ({interval}; published {published}).
     details:
       - claim: F2-all-staircase
         text: >-
-          That is its loss against stationary availability, over {seeds}. These runs have the partitions and availabilities
-          of the authors' code, but the paper does not say which seeds its tables use.
+          That is its loss against stationary availability, over {seeds} that the authors' code names. The paper does not say which
+          seeds its tables use, and the test treats its means as exact.
+      - scores: {experiment: dynamics, task: cifar10, method: fedavg_all}
+        text: Our accuracies of this baseline lie {distance} the published ones.
     caveat:
       - claim: F2-all-staircase
         when: does not hold
-        text: The paper's staircase results do not fit its stated dynamics.
+        text: *unfit
   - says:
       - scores: {experiment: cyclic_start_seeds, rule.k: 100}
         against: {rule.k: 0}

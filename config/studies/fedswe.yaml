@@ -444,7 +444,8 @@ results:
     table: {rows: [availability, method], columns: [task], metrics: [train, test]}
     note: >-
       The staircase and the sine both keep 70 % of the availability, yet most published staircase values are close to the
-      stationary ones. The claim F2-all-staircase tests whether they fit the stated dynamics.
+      stationary ones. If they fit the stated dynamics, our FedAvg (all) should also score alike under stationary and
+      staircase availability (claim F2-all-staircase).
   figure_14:
     title: The classes of 20 clients under Dirichlet(α = 0.1)
     figure:
@@ -494,11 +495,11 @@ results:
     experiment: heterogeneity
     table: {rows: [method], columns: [partition.alpha], metrics: [train, test]}
   table_2_own_seeds:
-    label: Table 2, with our own seeds
-    title: Accuracy on CIFAR-10 under staircase availability
+    label: Part of Table 2
+    title: Accuracy on CIFAR-10 under staircase availability, with our own seeds
     experiment: own_seeds
     table: {rows: [method], columns: [task], metrics: [train, test]}
-    note: These runs have other partitions and availabilities than those of Table 2, so the two are not compared.
+    note: These runs have other partitions and availabilities than our runs with the authors' seeds, so the two are never paired.
   # The beginning of three figures, for a CPU. A figure uses only the seeds that all its lines have, so FedAvg, with its
   # single seed, gets a version of Figure 10 of its own.
   figure_6_start:

@@ -8650,8 +8650,9 @@ study_settings:
           - train
           - test
         note: The staircase and the sine both keep 70 % of the availability, yet most
-          published staircase values are close to the stationary ones. The claim F2-all-staircase
-          tests whether they fit the stated dynamics.
+          published staircase values are close to the stationary ones. If they fit
+          the stated dynamics, our FedAvg (all) should also score alike under stationary
+          and staircase availability (claim F2-all-staircase).
       figure_14:
         title: The classes of 20 clients under Dirichlet(α = 0.1)
         figure:
@@ -8783,8 +8784,8 @@ study_settings:
           - train
           - test
       table_2_own_seeds:
-        label: Table 2, with our own seeds
-        title: Accuracy on CIFAR-10 under staircase availability
+        label: Part of Table 2
+        title: Accuracy on CIFAR-10 under staircase availability, with our own seeds
         experiment: own_seeds
         table:
           rows:
@@ -8794,8 +8795,8 @@ study_settings:
           metrics:
           - train
           - test
-        note: These runs have other partitions and availabilities than those of Table
-          2, so the two are not compared.
+        note: These runs have other partitions and availabilities than our runs with
+          the authors' seeds, so the two are never paired.
       figure_6_start:
         label: Figure 6, first 1,000 rounds
         title: Consensus error of FedSWE on CIFAR-10 under cyclic participation, by

@@ -131,15 +131,9 @@ def test_the_picture_is_put_into_words_without_single_seeds():
     assert "single seed" in sentences[2]
 
 
-@pytest.mark.parametrize(
-    ("verdict", "ours", "opening"),
-    [
-        ("not reproduced", 3.0, "The published staircase results do not fit the stated dynamics: these cost"),
-        ("reproduced", 0.25, "The staircase dynamics cost"),
-    ],
-)
-def test_the_staircase_results_are_called_unfit_only_if_their_claim_fails(scales, verdict, ours, opening):
+@pytest.mark.parametrize(("verdict", "ours"), [("not reproduced", 3.0), ("reproduced", 0.25)])
+def test_the_staircase_results_are_called_unfit_only_if_their_claim_fails(scales, verdict, ours):
     values = {"verdict": verdict, "ours": ours, "low": ours - 0.5, "high": ours + 0.5, "level": 0.95, "n": 3}
     text = said("fedswe", with_claim(scales, "F2-all-staircase", **values))
-    assert f"{opening} FedAvg (all) {ours} points" in text
+    assert f"the staircase costs FedAvg (all) {ours} points" in text
     assert ("do not fit" in text) == (verdict == "not reproduced")
