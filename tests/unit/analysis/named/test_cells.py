@@ -89,3 +89,16 @@ def test_a_table_does_not_rank_runs_with_another_normalisation_beside_those_with
     one_method = replace(dynamics, members=[each for each in dynamics.members if each[1].method == "fedavg_all"])
     assert trained_methods_of_table_2(standardised) == {"fedau", "fedswe_k0", "fedswe_km"}
     assert trained_methods_of_table_2(standardised, one_method) == {"fedavg_all"}
+
+
+def test_the_table_of_our_own_seeds_never_shows_runs_with_the_authors_draws():
+    study = read_study(CONFIG / "studies/fedswe.yaml")
+    result = NamedResult.model_validate(study["results"]["table_2_own_seeds"])
+
+    def shown(*experiments):
+        return {run for cell in CellFinder("fedswe", study, experiments).cells(result) for _, run in cell.runs}
+
+    standardised = fedswe_experiment("own_seeds", presets={"task": {"cifar10": {"dataset": "cifar10"}}})
+    dynamics = fedswe_experiment("dynamics")
+    assert shown(dynamics) == set()
+    assert shown(dynamics, standardised) == {run for run, _ in standardised.members}

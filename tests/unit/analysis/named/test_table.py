@@ -5,6 +5,7 @@ import subprocess
 import sys
 from dataclasses import replace
 from functools import cache
+from operator import attrgetter
 
 import pandas as pd
 import pytest
@@ -108,9 +109,11 @@ def fields(table, row):
 )
 def test_every_table_keeps_its_shape_and_published_values_whatever_is_trained(make, tmp_path, study, name):
     result = declared(study, name)
-    first = finder(study).cells(result)[0]
+    cells = finder(study).cells(result)
+    has_one_setting = all(cell.levels == cells[0].levels for cell in cells)
+    part = attrgetter("method" if has_one_setting else "levels")
     empty = make(study, result)
-    partial = make(study, result, lambda cell: [60] if cell.levels == first.levels else [])
+    partial = make(study, result, lambda cell: [60] if part(cell) == part(cells[0]) else [])
     complete = make(study, result, lambda cell: [60, 62])
     assert set(empty.shown.columns.get_level_values(-1)) == {"paper"}
     assert complete.full is None

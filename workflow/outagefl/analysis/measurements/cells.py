@@ -121,7 +121,8 @@ class CellFinder:
     """Finds the cells of a study's results, and fills them with the runs of a plan.
 
     A cell takes every run that trains as the paper's does, from whichever experiment. If there is none, it takes the
-    runs at its place in its own experiment, which a scale or an override has then changed.
+    runs at its place in its own experiment, which a scale or an override has then changed. An experiment that fixes
+    how seeds draw the partition exists to show these draws, so its cells take only its own runs.
 
     The runs of earlier releases normalise images by their own statistics. Cells take such runs from other experiments
     only if none of them has a run with the paper's normalisation, so that the two kinds are not ranked together.
@@ -164,15 +165,22 @@ class CellFinder:
 
     def _filled(self, experiment: str, members: Sequence[ExperimentRun]) -> list[Cell]:
         """Return the cells of these members, each with its runs."""
-        alike = [self._alike(each.spec) for each in members]
-        if not any(alike):
-            alike = [self._alike(without_option(each.spec, NORMALISATION)) for each in members]
+        alike = self._from_any_experiment(experiment, members)
         cells = []
         for member, runs in zip(members, alike, strict=True):
             in_place = self._by_place.get(_place(experiment, member.factors, member.method), {})
             by_seed = sorted((runs or in_place).items())
             cells.append(Cell(experiment, member.factors, member.method, member.spec, by_seed))
         return cells
+
+    def _from_any_experiment(self, experiment: str, members: Sequence[ExperimentRun]) -> list[dict[int, str]]:
+        """Return the runs, by seed, that each member of an experiment may take wherever they were trained."""
+        if self._full[experiment].fixes_draws:
+            return [{} for _ in members]
+        alike = [self._alike(each.spec) for each in members]
+        if any(alike):
+            return alike
+        return [self._alike(without_option(each.spec, NORMALISATION)) for each in members]
 
     def _alike(self, spec: Spec) -> dict[int, str]:
         """Return the runs that train as this spec does, by seed."""

@@ -137,6 +137,13 @@ class FullExperiment:
         members = self._runs_of_one_seed(self.settings["experiments"][self.name])
         return [member for member in members if member.factors.get(FACTOR) != UNTUNED]
 
+    @property
+    def fixes_draws(self) -> bool:
+        """Whether its own setting says how seeds draw the partition, which is otherwise left to the scale."""
+        unset = object()
+        declared = self.settings["experiments"][self.name]
+        return get_dotted(declared, f"setting.{DRAWS}", unset) is not unset
+
     def _runs_of_one_seed(self, declared: Mapping[str, Any]) -> list[ExperimentRun]:
         settings = {**self.settings, "experiments": {self.name: {**declared, "seeds": 1}}}
         try:
