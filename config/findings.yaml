@@ -90,10 +90,6 @@ fedswe:
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
         text: "Our sine and staircase runs of FedSWE may understate it: they lack the authors' normalisation of the images."
-      - claim: F2-fedau
-        when: other value than chosen
-        key: server_learning_rate
-        text: The sine runs have the server learning rate {value}, whereas our tuning prefers {chosen}.
     details:
       - claim: *leads
         when: smaller lead possible
@@ -102,6 +98,10 @@ fedswe:
         when: includes published
         text: These runs have FedSWE's interpolation at k = m = 100. For k = 0, which alone has public code, our staircase interval includes the published lead.
         otherwise: These runs have FedSWE's interpolation at k = m = 100. With k = 0, the lead under the staircase is {difference} ({interval}; published {published}).
+      - claim: F2-fedau
+        when: other value than chosen
+        key: server_learning_rate
+        text: The sine runs have the server learning rate {value}, whereas our tuning prefers {chosen}.
       - claim: F2-own-seeds
         text: The staircase runs have our own seeds, so their table stands apart from Table 2, among our audits.
       - claim: F2-stationary
@@ -114,10 +114,12 @@ fedswe:
   - says:
       - claim: F2-all-staircase
         when: does not hold
-        text: &unfit For the one baseline that we tested, the paper's staircase results do not fit its stated dynamics.
-      - claim: F2-all-staircase
-        text: On CIFAR-10, the staircase costs FedAvg (all) {difference} ({interval}; published {published}).
+        text: &unfit The published staircase accuracy of the baseline FedAvg (all) does not fit the stated dynamics.
+        otherwise: &loss On CIFAR-10, the staircase costs FedAvg (all) {difference} ({interval}; published {published}).
     details:
+      - claim: F2-all-staircase
+        when: does not hold
+        text: *loss
       - claim: F2-all-staircase
         text: >-
           That is its loss against stationary availability, over {seeds} that the authors' code names. The paper does not say which

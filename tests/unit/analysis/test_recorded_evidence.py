@@ -509,7 +509,7 @@ def assert_all_scales_and_each_thing_once(report):
         assert packaged_study(study)["paper"]["url"] in summary
         assert all(each.says in summary and each.details in summary for each in recorded.findings)
     first_screen = html.unescape(page[places[0] : places[1]])  # close accuracies alone would mislead
-    for words in ("6 of the paper's 24 settings", "weakens one baseline", "may be our fault", "do not fit"):
+    for words in ("6 of the paper's 24 settings", "weakens one baseline", "may be our fault", "does not fit"):
         assert words in first_screen
     assert "staircase is not among the levels" not in page  # true at scale full_cpu alone
     assert "sfg/results/table_32" not in ids  # nearly empty, so it is only listed

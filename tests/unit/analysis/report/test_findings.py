@@ -136,4 +136,4 @@ def test_the_staircase_results_are_called_unfit_only_if_their_claim_fails(scales
     values = {"verdict": verdict, "ours": ours, "low": ours - 0.5, "high": ours + 0.5, "level": 0.95, "n": 3}
     text = said("fedswe", with_claim(scales, "F2-all-staircase", **values))
     assert f"the staircase costs FedAvg (all) {ours} points" in text
-    assert ("do not fit" in text) == (verdict == "not reproduced")
+    assert ("does not fit" in text) == (verdict == "not reproduced")
