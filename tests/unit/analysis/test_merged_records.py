@@ -120,6 +120,12 @@ def test_a_damaged_listing_is_named(full, tmp_path):
     assert list(verify.check(tmp_path / "copy/own")[1]) == [f"results/own/listings/mine/{listing.name}"]
 
 
+def test_the_missing_configuration_of_a_listing_is_named(full, tmp_path):
+    (setup,) = copied_together(tmp_path / "copy", full).glob("own/listings/*.json")
+    setup.unlink()
+    assert verify.check(tmp_path / "copy/own")[1] == {f"results/own/listings/{setup.name}": verify.MISSING}
+
+
 def test_adding_to_a_folder_of_an_earlier_release_keeps_its_experiments(tmp_path):
     earlier = contribute(tmp_path / "a", **ONE_STEP)
     shutil.rmtree(earlier / "own/listings")

@@ -101,16 +101,21 @@ def check(folder: Path) -> tuple[set[str], dict[str, str]]:
     }
     checked = set(faults)
     waiting = {*records.files(f"results/{scale}"), *records.made(scale)}
-    for path in records.files(f"results/{scale}/{LISTINGS}"):
+    listings = f"results/{scale}/{LISTINGS}"
+    setups = set()  # the studies' configurations, to which the listings refer
+    for path in records.files(listings):
         if path.endswith(".json") and not records.record_file(path):  # a listing holds its own checksum
             checked.add(path)
             waiting.remove(path)
             try:
-                rows = read_sealed(records.at(path)).get("rows", ())
+                listing = read_sealed(records.at(path))
             except InvalidRecordError as error:
                 faults[path] = str(error)
             else:
-                waiting |= {metrics_file(row["run"]) for row in rows if is_recorded(results)}
+                waiting |= {metrics_file(row["run"]) for row in listing.get("rows", ()) if is_recorded(results)}
+                if "setup" in listing:
+                    setups.add(f"{listings}/{Path(listing['setup']).name}")
+    waiting |= setups - checked
     if is_recorded(results):  # no index lists the runs of an experiment until all of them are there
         waiting |= set(map(metrics_file, store.runs))
     while waiting:
