@@ -8908,6 +8908,30 @@ only:
 - sfg/flash_stand_in
 - fedswe/own_seeds
 - fedswe/table_2:cifar10:availability=stationary+staircase:method=fedavg_all
+calls:
+- study: fedswe
+  only:
+  - fedswe/cyclic_start_seeds
+  - fedswe/cyclic_start
+  overrides: {}
+- study: fedswe
+  only:
+  - fedswe/own_seeds
+  overrides:
+    presets:
+      task:
+        cifar10:
+          dataset: cifar10
+- study: fedswe
+  only:
+  - fedswe/table_2:cifar10:availability=stationary+staircase:method=fedavg_all
+  overrides:
+    experiments:
+      dynamics:
+        seeds:
+        - 3
+        - 4
+        - 6
 left_out:
 - dflaa/loss
 - dflaa/protocols

@@ -10,6 +10,7 @@ import pytest
 from outagefl.analysis.steps.stored.experiments import Stored
 from outagefl.analysis.steps.stored.record import record_scale
 from outagefl.analysis.steps.stored.remake import remake
+from outagefl.analysis.steps.stored.repeat import repeat_command
 from outagefl.commands import verify
 from outagefl.commands.results import selection_lines
 from outagefl.errors import DataError
@@ -124,6 +125,16 @@ def test_the_missing_configuration_of_a_listing_is_named(full, tmp_path):
     (setup,) = copied_together(tmp_path / "copy", full).glob("own/listings/*.json")
     setup.unlink()
     assert verify.check(tmp_path / "copy/own")[1] == {f"results/own/listings/{setup.name}": verify.MISSING}
+
+
+def test_runs_with_different_overrides_get_a_call_each(tmp_path):
+    overrides = [{"mine": {"experiments": {"first": {"seeds": [seed]}}}} for seed in (100, 101)]
+    recorded = contribute(tmp_path / "a", overrides=overrides[0])
+    call = "outagefl reproduce --scale own --study mine --hours 0 --config"
+    first, second = (f"{call} 'overrides={{mine: {{experiments: {{first: {{seeds: [{n}]}}}}}}}}'" for n in (100, 101))
+    assert repeat_command(Stored(recorded / "own").settings, "mine", has_more_seeds=False) == first
+    contribute(tmp_path / "b", recorded, overrides=overrides[1])
+    assert repeat_command(Stored(recorded / "own").settings, "mine", has_more_seeds=False) == f"{first} && {second}"
 
 
 def test_adding_to_a_folder_of_an_earlier_release_keeps_its_experiments(tmp_path):

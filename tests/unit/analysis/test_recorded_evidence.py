@@ -285,6 +285,13 @@ def test_the_origin_says_how_many_runs_have_stand_in_data():
     assert notes["dflaa"].startswith("drawn from the test part of EMNIST ByMerge")  # all runs
 
 
+def test_the_origin_repeats_our_own_seeds_with_their_normalisation_and_no_other_runs_with_it():
+    command = pd.read_csv(SHIPPED / "origin.csv", index_col="study").loc["fedswe", "command"]
+    (call,) = (each for each in command.split(" && ") if "{dataset: cifar10}" in each)
+    assert "--only fedswe/own_seeds --hours 0" in call
+    assert command.count("fedswe/own_seeds") == 1
+
+
 def test_the_methods_with_one_seed_under_the_sine_dynamics_have_the_stated_scores():
     scores = pd.read_csv(FULL_CPU / "scores.csv").query("experiment == 'first_seed'").set_index("method")["score"]
     stated = (

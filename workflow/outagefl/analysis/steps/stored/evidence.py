@@ -1,8 +1,6 @@
 """Condense a scale's results into recorded evidence."""
 
 import json
-import math
-import shlex
 import shutil
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
@@ -10,7 +8,6 @@ from pathlib import Path
 from typing import Any
 
 import pandas as pd
-import yaml
 
 from outagefl.analysis.claims.stability import read_stability
 from outagefl.analysis.figures.standard import stability as stability_figure
@@ -20,13 +17,12 @@ from outagefl.analysis.report.page import trained_by
 from outagefl.analysis.report.sections import require_record
 from outagefl.analysis.report.shipped import CALIBRATION, CLAIMS, GROUNDS, ORIGIN, SCORES
 from outagefl.analysis.report.summary.papers import TEST
+from outagefl.analysis.steps.stored.repeat import repeat_command
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.analysis.tables.standard.contents import CONTENTS, current_contents
 from outagefl.errors import DataError, require_known
 from outagefl.execution.cache.jobs import metrics_file
 from outagefl.execution.provenance.records import Records
-from outagefl.execution.selection.entries import OnlyEntry
-from outagefl.execution.selection.names import GROUPS
 from outagefl.execution.store.lineage import Lineage
 from outagefl.simulation.scores import Choice, read_choice
 from outagefl.study.config import read_yaml
@@ -134,7 +130,7 @@ def _origins(scores: pd.DataFrame, folder: Path, settings: Mapping[str, Any]) ->
             "cpu_minutes": round(runs.cpu_seconds(rows["run"], root) / 60, 1),
             "trained_by": "; ".join(trained_by(of_runs)),
             "data": _describe_data(list(rows["data"])),
-            "command": _command(settings, str(study), has_more_seeds=study in continued),
+            "command": repeat_command(settings, str(study), has_more_seeds=study in continued),
         }
 
 
@@ -144,21 +140,6 @@ def _describe_data(notes: Sequence[str]) -> str:
     return ". ".join(
         note if count == len(notes) else f"In {count} of {len(notes)} runs: {note}" for note, count in counts.items()
     )
-
-
-def _command(settings: Mapping[str, Any], study: str, *, has_more_seeds: bool) -> str:
-    """Return the command that trains a study's runs again, given the stored configuration."""
-    words = ["outagefl", "reproduce", "--scale", settings["scale"], "--study", study]
-    selected = settings.get("only") or []
-    only = [name for name in selected if OnlyEntry.parse(name).study_or_group in (study, *GROUPS)]
-    if only:
-        words += ["--only", ",".join(only)]
-    if not has_more_seeds:
-        words += ["--hours", "0"]
-    if overrides := (settings.get("overrides") or {}).get(study):
-        text = yaml.safe_dump({study: overrides}, default_flow_style=True, sort_keys=False, width=math.inf)
-        words += ["--config", f"overrides={text.strip()}"]
-    return shlex.join(words)
 
 
 def _write_stability(folder: Path, beside: Sequence[Path], target: Path) -> None:

@@ -53,6 +53,12 @@ class Setup:
         """The resolved study."""
         return dict(self.settings["study_settings"][self.study])
 
+    @property
+    def overrides(self) -> dict[str, Any]:
+        """The overrides of the study."""
+        of_studies = self.settings.get("overrides") or {}
+        return dict(of_studies.get(self.study) or {})
+
     @cached_property
     def file(self) -> str:
         """The name of its file."""
@@ -176,7 +182,7 @@ def add_listings(folder: Path, existing: Sequence[Listing], new: Iterable[Listin
             continue
         covered = [each for each in kept if listing.covers(each)]
         kept = [each for each in kept if not listing.covers(each)]
-        kept.append(replace(listing, only=_joint_selection([*covered, listing])))
+        kept.append(replace(listing, only=joint_selection([*covered, listing])))
     for listing in kept:
         if not (folder / listing.file).exists():
             listing.write(folder)
@@ -188,7 +194,7 @@ def add_listings(folder: Path, existing: Sequence[Listing], new: Iterable[Listin
     return kept
 
 
-def _joint_selection(listings: Sequence[Listing]) -> list[str]:
+def joint_selection(listings: Sequence[Listing]) -> list[str]:
     """Return the selection that trains the runs of all these listings."""
     if not all(each.only for each in listings):
         return []

@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from functools import reduce
 from itertools import product, starmap
 from pathlib import Path
@@ -12,6 +12,7 @@ from outagefl.analysis.steps.planning import PARTIAL
 from outagefl.analysis.steps.stored.earlier_indexes import earlier_listings
 from outagefl.analysis.steps.stored.identity import RecordedIdentities
 from outagefl.analysis.steps.stored.listings import ListedRun, Listing, Setup, joined, read_listings
+from outagefl.analysis.steps.stored.repeat import CALLS, separate_calls
 from outagefl.data.catalog import NOT_USED
 from outagefl.data.notes import format_count, format_names
 from outagefl.execution.selection.entries import OnlyEntry
@@ -83,6 +84,8 @@ def merge(listings: Sequence[Listing], results: Path) -> MergedScale:
     settings = _configuration(setups)
     if only := joined(_selection(each, setups) for each in reversed(used)):
         settings["only"] = only
+    if calls := separate_calls(reversed(used)):
+        settings[CALLS] = [asdict(call) for call in calls]
     indexes, further, left_out = {}, [], []
     for study in settings["studies"]:
         own = [each for each in experiments.values() if each.study == study and each.members]
