@@ -15,6 +15,7 @@ from outagefl.__main__ import main
 from outagefl.analysis.claims.outcomes import FAILS, HOLDS, UNDECIDED, outcome
 from outagefl.analysis.claims.stored import read_claims
 from outagefl.analysis.claims.verdicts import NOT_RUN, from_table
+from outagefl.analysis.measurements.runs import diverged, score
 from outagefl.analysis.report import shipped as files
 from outagefl.analysis.report.shipped import SHIPPED
 from outagefl.analysis.report.summary.quote import recorded_findings
@@ -219,6 +220,21 @@ def test_the_staircase_costs_fedavg_over_all_clients_what_the_page_states():
     ):
         assert words in unwrapped(FEDSWE)
     assert f"[costs it {losses.mean():.1f} points]" in unwrapped(FEDSWE).partition("## Errata")[2]
+
+
+def test_with_seed_4_fedswe_diverges_and_its_baselines_do_not():
+    folders = RECORDED.glob("runs/fedswe/*-cifar10-independent-sta*-s4-*")
+    outcomes = [(folder.name.partition("-")[0], diverged(folder)) for folder in folders]
+    assert outcomes.count(("fedswe", True)) == 3
+    assert set(outcomes) == {("fedswe", True), ("fedau", False), ("fedavg_all", False)}
+    assert "All three planned runs of FedSWE with seed 4 diverge" in unwrapped(FEDSWE)
+
+
+def test_the_page_states_the_stationary_accuracy_of_fedau():
+    folders = list(RECORDED.glob("runs/fedswe/fedau-cifar10-independent-stationary-s?-*"))
+    assert len(folders) == 3
+    accuracies = pd.Series([score(folder, tail=50) for folder in folders])
+    assert f"FedAU has {accuracies.mean():.1f} % under stationary availability" in unwrapped(FEDSWE)
 
 
 def test_the_recorded_baselines_beside_the_batches_with_replacement_are_as_stated():
