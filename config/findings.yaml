@@ -1,6 +1,7 @@
 # What the report of the recorded runs and the terminal say about each paper: study → findings → sentences.
 # No number or verdict of ours is written here. A sentence names what it is about, and runs fill its {placeholders}.
 # It is left out if those runs are missing. If its `when` is not met, `otherwise` takes its place, or it is left out.
+# If it quotes a result that includes diverged runs, a sentence that says so is added.
 # workflow/outagefl/study/formats/findings.py lists the keys, and analysis/wording/findings.py the placeholders.
 
 sfg:

@@ -78,6 +78,23 @@ def test_a_conclusion_goes_when_one_of_its_claims_no_longer_supports_it(scales):
     assert "Under stationary availability, its lead is 2.5 points" in text
 
 
+def test_a_lead_is_followed_by_the_divergence_that_lowers_it(scales):
+    values = {"verdict": "unresolved", "ours": -17.0, "low": -99.0, "high": 65.0, "level": 0.95, "n": 3}
+    text = said("fedswe", with_claim(scales, "F2-stationary", **values, diverged="training diverged: FedSWE (1)"))
+    assert "published 2.8). That figure includes diverged runs, which score at chance level." in text
+    assert text.count("diverged") == 1
+
+
+@pytest.mark.parametrize(("method", "sentences"), [("limited_merge", 1), ("dfedavg", 2), ("always_on", 0)])
+def test_only_the_scores_that_include_a_diverged_run_say_so(scales, method, sentences):
+    """Limited merging is compared with SFG-Cut, and DFedAvg with its published values on two data sets."""
+
+    def with_divergence(scores):
+        return scores.assign(diverged=(scores["method"] == method) & (scores["seed"] == 100))
+
+    assert said("sfg", with_scores(scales, with_divergence)).count("includes diverged runs") == sentences
+
+
 def test_settings_are_called_favourable_only_while_they_are(scales):
     assert "some of its best" in said("sfg", with_claim(scales, "S3", published=6.0))
     ordinary = said("sfg", with_claim(scales, "S3", published=4.1))

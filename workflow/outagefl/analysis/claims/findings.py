@@ -33,6 +33,11 @@ class ClaimSubject:
     value: float = math.nan
     chosen: float = math.nan
 
+    @property
+    def has_diverged_runs(self) -> bool:
+        """Whether training diverged in one of the claim's runs."""
+        return bool(self.result.diverged)
+
 
 @dataclass(frozen=True)
 class CellDifference:
@@ -44,6 +49,7 @@ class CellDifference:
     high: float
     level: float
     seeds: int
+    has_diverged_runs: bool
 
 
 @dataclass(frozen=True)
@@ -51,6 +57,7 @@ class Agreement:
     """Our mean score minus the published one, for each selected cell that has both."""
 
     deviations: tuple[float, ...]
+    has_diverged_runs: bool
 
 
 Subject = ClaimSubject | CellDifference | Agreement
@@ -63,7 +70,7 @@ class PaperEvidence:
     Attributes:
         results: The result of each claim, by id.
         claims: Their declarations, by id.
-        scores: A row for each run, with the columns ``CELL``, seed, score and published.
+        scores: A row for each run, with the columns ``CELL``, seed, score, published and diverged.
         methods: The methods that the study's file declares.
     """
 
@@ -100,16 +107,18 @@ class PaperEvidence:
             return []
         ours, others = pairs["score"].to_numpy(), pairs["score_other"].to_numpy()
         low, high = t_interval(ours - others)
-        return [CellDifference(ours.mean(), others.mean(), low, high, LEVEL, len(pairs))]
+        has_diverged_runs = bool(pairs["diverged"].any() or pairs["diverged_other"].any())
+        return [CellDifference(ours.mean(), others.mean(), low, high, LEVEL, len(pairs), has_diverged_runs)]
 
     def _agreement(self, selection: Selection) -> list[Subject]:
         # A method that replaces a selected level, as always_on does the availability, did not run in that setting.
         elsewhere = [name for name, method in self.methods.items() if not method.keys().isdisjoint(selection)]
         selected = self._selected(selection)
         in_setting = selected[~selected["method"].isin(elsewhere)]
-        means = in_setting.groupby(CELL)[["score", "published"]].mean().dropna()
+        means = in_setting.groupby(CELL)[["score", "published", "diverged"]].mean().dropna()
         deviations = tuple(means["score"] - means["published"])
-        return [Agreement(deviations)] if len(deviations) > 1 else []
+        has_diverged_runs = bool(means["diverged"].any())
+        return [Agreement(deviations, has_diverged_runs)] if len(deviations) > 1 else []
 
     def _selected(self, selection: Selection) -> pd.DataFrame:
         rows = self.scores

@@ -19,6 +19,7 @@ from outagefl.study.display import counted
 from outagefl.study.formats.findings import DeclaredFinding, Sentence
 
 CLEARLY = 0.5  # points by which all values must lie on one side of others for a sentence to name that side
+ESTIMATES = ("{lead}", "{difference}", "{size}", "{ours}", "{other}", "{distance}")  # placeholders for our results
 
 
 @dataclass(frozen=True)
@@ -61,7 +62,11 @@ def _filled(sentence: Sentence, evidence: PaperEvidence) -> str:
     if not subjects:
         return ""
     text = sentence.text if all_meet(subjects, sentence.when) else sentence.otherwise
-    return text.format_map(_placeholders(subjects[0]))
+    filled = text.format_map(_placeholders(subjects[0]))
+    quotes_estimate = any(each in text for each in ESTIMATES)
+    if quotes_estimate and subjects[0].has_diverged_runs:
+        return f"{filled} That figure includes diverged runs, which score at chance level."
+    return filled
 
 
 def _placeholders(subject: Subject) -> dict[str, str]:

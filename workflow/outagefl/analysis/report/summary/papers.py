@@ -76,7 +76,8 @@ def _scores_of_scales(study: str, tables: Sequence[pd.DataFrame]) -> pd.DataFram
     scores = pd.concat(numbered, ignore_index=True).fillna({"setting": ""})
     scores = scores[(scores["study"] == study) & (scores["role"] == TEST)]
     first = scores.groupby(["experiment", "setting"])["source"].transform("min")
-    return scores.loc[scores["source"] == first, [*CELL, "seed", "score", "published"]].astype({"published": float})
+    kept = scores.loc[scores["source"] == first, [*CELL, "seed", "score", "published", "diverged"]]
+    return kept.astype({"published": float, "diverged": bool})
 
 
 @cache

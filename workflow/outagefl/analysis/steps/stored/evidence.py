@@ -61,7 +61,7 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
     scores = run_scores(folder)
     if scores.empty:
         raise DataError(f"{folder / 'runs.csv'}: has no runs; expected the results of an experiment")
-    scores["diverged"] = [runs.diverged(folder.parent / run) for run in scores["run"]]
+    scores["diverged"] = [runs.diverged(folder.parent / run) for run in scores["run"]]  # for the trials too
     scores["data"] = [runs.record_of(folder.parent / run, required=["data_note"]).data_note for run in scores["run"]]
     write_csv(scores, target / SCORES)
     write_csv(pd.DataFrame(_origins(scores, folder, settings)), target / ORIGIN)
@@ -103,6 +103,7 @@ def _scores(folder: Path, studies: Mapping[Any, Any]) -> Iterator[dict[str, Any]
                 "published": None if choice and not is_shared else means.get((run["setting"], run["method"])),
                 "values": json.dumps(choice["value"]) if choice else "",
                 "run": run["run"],
+                "diverged": runs.diverged(root / run["run"]),
             }
         yield from trials.values()
 
