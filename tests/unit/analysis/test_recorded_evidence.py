@@ -521,6 +521,8 @@ def assert_all_scales_and_each_thing_once(report):
     table = page.split('id="fedswe/results/table_2"')[1].split("<details>")[0]
     for words in ("under stationary and staircase", "are on CIFAR-10 under sine", "Some runs are not as in the paper"):
         assert words in table
+    assert "sine availability. Their own differences from the paper: images normalised" in table
+    assert 'Their data: <a href="#data-notes">see the notes</a>.' in table
     assert "fedswe/results/table_2_own_seeds" in ids  # the unfavourable runs stay beside those of Table 2
     assert "not trained" not in table
     assert (report.parent / "combined/fedswe/table_2.csv").is_file()
@@ -534,7 +536,7 @@ def assert_all_scales_and_each_thing_once(report):
     first_screen = html.unescape(page[places[0] : places[1]])  # close accuracies alone would mislead
     for words in ("6 of the paper's 24 settings", "weakens one baseline", "may be our fault", "does not fit"):
         assert words in first_screen
-    assert "staircase is not among the levels" not in page  # true at scale full_cpu alone
+    assert "no runs with availability staircase" not in page  # true at scale full_cpu alone
     assert "sfg/results/table_32" not in ids  # nearly empty, so it is only listed
     assert "paper/sfg/table_32.csv" in page
     findings = page.split('id="summary-dflaa"')[1].split("<section")[0]

@@ -169,7 +169,7 @@ def test_helpers_of_claims_still_take_mappings():
     assert claims.measured(claim) == {"kind": "final", "metric": "accuracy"}
     index = pd.DataFrame({"method": "a", "protocol": ["paper", "only_fill", "released"]})
     assert [name for name, _ in analysed.by_protocol(index, "")] == ["paper", "released"]
-    assert analysed.select_runs(claim, index)[1] == "task is not among the factors"
+    assert analysed.select_runs(claim, index)[1] == "no runs that vary task"
 
 
 @pytest.mark.parametrize(

@@ -215,14 +215,14 @@ def test_a_claim_with_too_few_seeds_is_unresolved(tmp_path):
     ("claim", "note"),
     [
         (gain(experiment="other"), ""),
-        (gain(**of("gain", method="sfg", baseline="dfedavg")), r"^sfg .*not.* methods .*outages"),
-        (gain(where={"availability": "diurnal"}), r"^diurnal .*not.* availability .*outages"),
-        (gain(where={"availability": ["a", "b"]}), r"none of a, b .* availability .*outages"),
-        (gain(each=["task"]), r"^task .*not.* factors .*outages"),
+        (gain(**of("gain", method="sfg", baseline="dfedavg")), r"outages has no runs of sfg$"),
+        (gain(where={"availability": "diurnal"}), r"outages has no runs with availability diurnal$"),
+        (gain(where={"availability": ["a", "b"]}), r"outages has no runs with availability a or b$"),
+        (gain(each=["task"]), r"outages has no runs that vary task$"),
         (gain(scale="paper"), r"full setting.* scale paper"),
         (
             gain(where={"availability": ["markov"]}, **of("trend", method="sfg_cut", factor="availability")),
-            r"one level .*availability .*outages",
+            r"outages has runs with only one level of availability$",
         ),
         (gain(finding={"check": "absent", "statement": "s"}), ""),
     ],
@@ -317,7 +317,7 @@ def test_levels_with_names_are_taken_in_the_order_declared(tmp_path):
     steps["statistic"]["level"] = ["medium", "low"]
     assert list(dict(contrasts(Claim(None, "points", **steps), values))[""]) == ["DFedAvg, medium − low"]
     steps["statistic"]["level"] = ["high", "low", "none"]
-    assert re.match(r"none .*not.* levels .*speeds", table({"C": gain(None, **steps)}, found).loc["C", "note"])
+    assert table({"C": gain(None, **steps)}, found).loc["C", "note"].endswith("has no runs with speeds none")
 
 
 @pytest.mark.parametrize("settings", [SETTINGS, [{}]])

@@ -18,7 +18,7 @@ from outagefl.analysis.steps.claims import write_verdicts
 from outagefl.analysis.tables.engine.writers import write_csv
 from outagefl.analysis.wording.claims import describe_fidelity, describe_incomplete_tuning
 from outagefl.analysis.wording.outcomes import describe_outcome
-from outagefl.analysis.wording.reasons import with_sentences
+from outagefl.analysis.wording.reasons import sentence, with_sentences
 from outagefl.errors import DataError
 from tests.unit.analysis.claims.test_evaluation import experiment, gain
 
@@ -108,6 +108,18 @@ def test_all_grounds_have_sentences_and_survive_the_files(tmp_path):
     assert with_sentences(read).note == written.note
     assert (tmp_path / "claims.csv").read_text().splitlines()[0].split(",") == COLUMNS
     json.loads((tmp_path / "claims.json").read_text(), parse_constant=pytest.fail)  # any JSON parser can read it
+
+
+def test_an_untested_claim_says_which_runs_are_missing():
+    sentences = [sentence(reasons.MissingRuns(gap, "main")) for gap in GAPS]
+    assert sentences == [
+        "the experiment main has no runs of a",
+        "the experiment main has no runs that vary task",
+        "the experiment main has no runs with task svhn",
+        "the experiment main has no runs with task svhn or mnist",
+        "the experiment main has runs with only one level of task",
+        "the experiment main has no setting with all the runs that the claim compares",
+    ]
 
 
 def test_the_evaluation_gives_reasons_and_no_sentences(tmp_path):

@@ -13,6 +13,7 @@ from outagefl.analysis.claims.verdicts import ClaimResult
 from outagefl.analysis.stats.reasons import Cause
 from outagefl.analysis.wording.calibration import describe_baselines, describe_scores
 from outagefl.analysis.wording.differences import describe_differences
+from outagefl.analysis.wording.settings import listing
 from outagefl.analysis.wording.verdicts import COMPLETE_SPACE, REASONS
 
 
@@ -110,20 +111,20 @@ def beside_outcome(reason: reasons.Undecided, *, is_narrow: bool = False) -> str
 
 
 def describe_gap(gap: reasons.Gap) -> str:
-    """Say what an experiment's runs lack."""
+    """Say what an experiment's runs lack, in words that can follow "has"."""
     match gap:
         case reasons.MissingMethod(name):
-            text = f"{name} is not among the methods"
+            text = f"no runs of {name}"
         case reasons.MissingFactor(factor):
-            text = f"{factor} is not among the factors"
+            text = f"no runs that vary {factor}"
         case reasons.MissingLevel(factor, level):
-            text = f"{level} is not among the levels of {factor}"
+            text = f"no runs with {factor} {level}"
         case reasons.NoClaimedLevel(factor, levels):
-            text = f"none of {', '.join(levels)} is among the levels of {factor}"
+            text = f"no runs with {factor} {listing(levels, 'or')}"
         case reasons.SingleLevel(factor):
-            text = f"there is one level of {factor}"
+            text = f"runs with only one level of {factor}"
         case reasons.NoCompleteSetting():
-            text = "not all that it compares is among the trained runs"
+            text = "no setting with all the runs that the claim compares"
         case _:
             raise NotImplementedError(f"wording.reasons has no phrase for {gap!r}")
     return text
@@ -140,9 +141,9 @@ def describe_divergence(methods: str) -> str:
 
 
 def _missing_runs(reason: reasons.MissingRuns) -> str:
-    text = f"{describe_gap(reason.gap)} of {reason.experiment} here"
+    text = f"the experiment {reason.experiment} has {describe_gap(reason.gap)}"
     if reason.collapse_experiment:
-        text += f", and can be left out only if the experiment {reason.collapse_experiment} shows that it collapses"
+        text += f", which can be left out only if the experiment {reason.collapse_experiment} shows that it collapses"
     return text
 
 

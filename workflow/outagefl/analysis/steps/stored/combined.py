@@ -20,7 +20,7 @@ from outagefl.analysis.wording.coverage import describe_settings
 from outagefl.analysis.wording.papers import short_name
 from outagefl.analysis.wording.reproduction import describe_reproduction
 from outagefl.analysis.wording.settings import listing
-from outagefl.data.notes import phrases
+from outagefl.data.notes import SEPARATOR, phrases
 from outagefl.execution.provenance.steps import ProjectFolder
 from outagefl.study.display import label
 from outagefl.study.styles import packaged_studies, use_styles
@@ -111,19 +111,28 @@ def _joined_step(parts: Sequence[NamedStep], folder: ProjectFolder) -> NamedStep
 
 def _describe_origins(by_scale: Mapping[str, Cells]) -> Iterator[str]:
     """Say which settings each scale has trained, with those differences from the paper that not all scales have."""
-    differences = {scale: _differences(cells) for scale, cells in by_scale.items()}
-    common = set.intersection(*map(set, differences.values()))
+    deviations = _unshared({scale: deviations_of(cells) for scale, cells in by_scale.items()})
+    data = _unshared({scale: data_note(cells.index(), cells.root) for scale, cells in by_scale.items()})
     for scale, cells in by_scale.items():
         settings = describe_settings(Coverage.of(cells).settings)
-        own = "; ".join(each for each in differences[scale] if each not in common)
-        yield f'Our runs at the scale "{scale}" are on {settings}' + (f" (only there: {own})." if own else ".")
+        yield f'Our runs at the scale "{scale}" are on {settings}.'
+        if deviations[scale]:
+            yield f"Their own differences from the paper: {deviations[scale]}."
+        if data[scale]:
+            yield f"Their data: {data[scale]}."
         single = [label(cell.method) for cell in cells.cells if len(cell.runs) == 1]
         if single:
             yield f"They have only one seed of {listing(single)}."
 
 
-def _differences(cells: Cells) -> list[str]:
-    return [*phrases(data_note(cells.index(), cells.root)), *phrases(deviations_of(cells))]
+def _unshared(notes: Mapping[str, str]) -> dict[str, str]:
+    """Remove from each scale's joined notes those that all scales have."""
+    common = set.intersection(*(set(phrases(note)) for note in notes.values()))
+    unshared = {}
+    for scale, note in notes.items():
+        own = [each for each in phrases(note) if each not in common]
+        unshared[scale] = SEPARATOR.join(own)
+    return unshared
 
 
 def _setting(row: Row) -> tuple[str, ...]:
