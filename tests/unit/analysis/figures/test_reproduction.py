@@ -9,6 +9,7 @@ from outagefl.analysis.figures.engine import captions, drawing
 from outagefl.analysis.figures.standard import reproduction
 from outagefl.analysis.measurements import reproduced
 from outagefl.analysis.measurements.reproduced import ReproducedValue, reproduced_values
+from outagefl.analysis.wording.reproduction import describe_reproduction
 from outagefl.study.expand import analysis_of
 from tests.paths import CONFIG
 from tests.support.drawing import assert_nothing_is_cut_off_or_overlaps
@@ -48,6 +49,23 @@ def test_each_paper_has_a_panel_with_its_differences_and_the_words_are_in_the_fi
     assert words.legend[-1] == "pale: one seed"
     captions.copy_with_note(tmp_path / "a.png", tmp_path / "b.png", "First.")
     assert captions.read_caption(tmp_path / "b.png") == replace(words, notes=("First.", *words.notes))
+
+
+def test_a_mark_that_includes_a_diverged_run_is_named_below_the_picture_and_beside_its_distance():
+    values = [replace(OWN, scores={0: 70, 1: 10, 2: 70}, diverged_seeds=frozenset({1})), BASELINE]
+    with drawing.theme():
+        figure = reproduction.draw(values, PAPERS)
+    assert captions.caption_of(figure).notes[0].endswith("chance level: 1 of 3 of SFG on CIFAR-10, bursty.")
+    sentence = describe_reproduction(values, PAPERS)[0]
+    assert sentence.endswith("below the published ones. That includes diverged runs, which score at chance level.")
+    assert "diverged" not in describe_reproduction([OWN], PAPERS)[0]
+
+
+@pytest.mark.slow
+def test_a_cell_knows_the_seeds_with_which_it_diverged(judged, monkeypatch):
+    monkeypatch.setattr(reproduced.runs, "diverged", lambda folder: "-s4-" in folder.name)
+    diverged = [value for value in reproduced_values(judged, ["paper"]) if value.diverged_seeds]
+    assert {(value.study, *value.diverged_seeds) for value in diverged} == {("fedswe", 4)}
 
 
 @pytest.mark.slow

@@ -43,6 +43,7 @@ class ReproducedValue:
         scores: Our value for each seed.
         is_stand_in: Whether the data or the trace of any seed only stand in for the paper's.
         is_read_from_figure: Whether the paper does not state its value, so that we read it from a figure.
+        diverged_seeds: The seeds with which training diverged.
     """
 
     study: str
@@ -54,6 +55,7 @@ class ReproducedValue:
     scores: Mapping[int, float]
     is_stand_in: bool
     is_read_from_figure: bool
+    diverged_seeds: frozenset[int] = frozenset()
 
     @property
     def ours(self) -> float:
@@ -93,7 +95,9 @@ def _with_more_seeds(value: ReproducedValue, other: ReproducedValue) -> Reproduc
     if other.scores.keys() <= value.scores.keys():
         return value
     is_stand_in = value.is_stand_in or other.is_stand_in
-    return replace(value, scores={**other.scores, **value.scores}, is_stand_in=is_stand_in)
+    scores = {**other.scores, **value.scores}
+    newly_diverged = other.diverged_seeds.difference(value.scores)
+    return replace(value, scores=scores, is_stand_in=is_stand_in, diverged_seeds=value.diverged_seeds | newly_diverged)
 
 
 @dataclass(frozen=True)
@@ -126,6 +130,7 @@ class _Experiment:
         scores = runs.scores(seeds, self.results, self.judged_with["tail"])
         notes = typed_notes(runs.data_notes(seeds, self.results))
         baselines = self.full.settings.get("calibration", {}).get("baselines", [])
+        has_diverged = [runs.diverged(self.results / folder) for folder in seeds["run"]]
         with use_styles(self.judged_with["styles"]):
             return ReproducedValue(
                 study=self.full.study,
@@ -137,6 +142,7 @@ class _Experiment:
                 scores=dict(zip(scores["seed"], scores["value"], strict=True)),
                 is_stand_in=_stands_in(self.full) or any(map(marks_stand_in, notes)),
                 is_read_from_figure=bool(fact.get(READ_FROM)),
+                diverged_seeds=frozenset(seeds.loc[has_diverged, "seed"]),
             )
 
 

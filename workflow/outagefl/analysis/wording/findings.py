@@ -20,6 +20,7 @@ from outagefl.study.formats.findings import DeclaredFinding, Sentence
 
 CLEARLY = 0.5  # points by which all values must lie on one side of others for a sentence to name that side
 ESTIMATES = ("{lead}", "{difference}", "{size}", "{ours}", "{other}", "{distance}")  # placeholders for our results
+INCLUDES_DIVERGED = "That includes diverged runs, which score at chance level."
 
 
 @dataclass(frozen=True)
@@ -65,7 +66,7 @@ def _filled(sentence: Sentence, evidence: PaperEvidence) -> str:
     filled = text.format_map(_placeholders(subjects[0]))
     quotes_estimate = any(each in text for each in ESTIMATES)
     if quotes_estimate and subjects[0].has_diverged_runs:
-        return f"{filled} That figure includes diverged runs, which score at chance level."
+        return f"{filled} {INCLUDES_DIVERGED}"
     return filled
 
 

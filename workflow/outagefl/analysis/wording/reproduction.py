@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 
 from outagefl.analysis.measurements.reproduced import ReproducedValue
-from outagefl.analysis.wording.findings import describe_distance
+from outagefl.analysis.wording.findings import INCLUDES_DIVERGED, describe_distance
 
 SEVERAL = 3  # methods that a setting needs to get a sentence of its own
 
@@ -18,18 +18,25 @@ def describe_reproduction(values: Sequence[ReproducedValue], papers: Mapping[str
     means = [each for each in values if each.seeds > 1 and each.study in papers]
     sentences = []
     for study, name in papers.items():
-        if own := [each for each in means if each.study == study]:
-            sentences.append(f"{name}: {_of_paper(own)}.")
-    by_setting: dict[tuple[str, str], list[float]] = {}
+        own = [each for each in means if each.study == study]
+        if own:
+            sentences.append(_with_divergence(f"{name}: {_of_paper(own)}.", own))
+    by_setting: dict[tuple[str, str], list[ReproducedValue]] = {}
     for each in means:
-        by_setting.setdefault((each.study, each.setting), []).append(each.difference)
-    if any(len(differences) >= SEVERAL for differences in by_setting.values()):
-        (study, setting), differences = max(by_setting.items(), key=lambda each: len(each[1]))
+        by_setting.setdefault((each.study, each.setting), []).append(each)
+    if any(len(methods) >= SEVERAL for methods in by_setting.values()):
+        (study, setting), methods = max(by_setting.items(), key=lambda each: len(each[1]))
         where = f"In the setting with the most methods ({papers[study]} on {setting})"
-        sentences.append(f"{where}, all {len(differences)} lie {describe_distance(differences)} the paper.")
+        distance = describe_distance([each.difference for each in methods])
+        sentences.append(_with_divergence(f"{where}, all {len(methods)} lie {distance} the paper.", methods))
     if sentences and any(each.seeds == 1 for each in values):
         sentences.append("These distances leave out the pale marks, which have a single seed.")
     return sentences
+
+
+def _with_divergence(sentence: str, values: Sequence[ReproducedValue]) -> str:
+    has_diverged_runs = any(each.diverged_seeds for each in values)
+    return f"{sentence} {INCLUDES_DIVERGED}" if has_diverged_runs else sentence
 
 
 def _of_paper(values: Sequence[ReproducedValue]) -> str:

@@ -125,7 +125,7 @@ def _caption(values: Sequence[ReproducedValue]) -> str:
 
 
 def _notes(panels: Mapping[str, Rows]) -> Iterator[str]:
-    stand_ins, read = [], []
+    stand_ins, read, diverged = [], [], []
     for name, rows in panels.items():
         values = [value for row in rows.values() for value in row]
         settings = [value.setting for value in values if value.is_stand_in]
@@ -133,8 +133,15 @@ def _notes(panels: Mapping[str, Rows]) -> Iterator[str]:
             stand_ins.append(f"all of {name}" if len(settings) == len(values) else f"{name} ({listing(settings)})")
         if count := sum(value.is_read_from_figure for value in values):
             read.append(f"{count} of {name}'s {len(values)} values")
+        diverged += [_diverged_runs(value) for value in values if value.diverged_seeds]
+    if diverged:
+        yield f"Runs that diverged and are scored at chance level: {'; '.join(diverged)}."
     if stand_ins:
         yield f"Trained on a stand-in for the paper's data or trace: {'; '.join(stand_ins)}."
     if read:
         yield f"We read {listing(read)} from figures, because the text does not state them."
     yield "A mark pools every seed that we trained. A table may have fewer seeds, and so another mean."
+
+
+def _diverged_runs(value: ReproducedValue) -> str:
+    return f"{len(value.diverged_seeds)} of {value.seeds} of {value.method_label} on {value.setting}"
