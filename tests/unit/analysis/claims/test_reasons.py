@@ -113,12 +113,12 @@ def test_all_grounds_have_sentences_and_survive_the_files(tmp_path):
 def test_an_untested_claim_says_which_runs_are_missing():
     sentences = [sentence(reasons.MissingRuns(gap, "main")) for gap in GAPS]
     assert sentences == [
-        "the experiment main has no runs of a",
-        "the experiment main has no runs that vary task",
-        "the experiment main has no runs with task svhn",
-        "the experiment main has no runs with task svhn or mnist",
-        "the experiment main has runs with only one level of task",
-        "the experiment main has no setting with all the runs that the claim compares",
+        "at this scale, the experiment main has no runs of a",
+        "at this scale, the experiment main has no runs that vary task",
+        "at this scale, the experiment main has no runs with task svhn",
+        "at this scale, the experiment main has no runs with task svhn or mnist",
+        "at this scale, the experiment main has runs with only one level of task",
+        "at this scale, the experiment main has no setting with all the runs that the claim compares",
     ]
 
 

@@ -141,7 +141,7 @@ def describe_divergence(methods: str) -> str:
 
 
 def _missing_runs(reason: reasons.MissingRuns) -> str:
-    text = f"the experiment {reason.experiment} has {describe_gap(reason.gap)}"
+    text = f"at this scale, the experiment {reason.experiment} has {describe_gap(reason.gap)}"
     if reason.collapse_experiment:
         text += f", which can be left out only if the experiment {reason.collapse_experiment} shows that it collapses"
     return text
