@@ -18,6 +18,7 @@ from pathlib import Path
 import psutil
 
 PACKAGES = ("slurmctld", "slurmd", "slurm-client", "munge")
+PROGRAMS = ("slurmctld", "slurmd", "sbatch", "munged")  # one of each package
 CONFIGURED = Path("/etc/slurm")
 NODES = ("n1", "n2", "n3")
 # Without cgroups memory is measured in /proc once a second; a job beyond what it asked for is killed. A lost node
@@ -89,14 +90,14 @@ def obstacle() -> str | None:
     """Why there can be no such cluster here; Debian's packages are installed where they are missing."""
     if os.geteuid() != 0:
         return "only root can start the daemons"
-    if not (shutil.which("slurmctld") and shutil.which("slurmd") and shutil.which("munged")):
+    if not all(map(shutil.which, PROGRAMS)):
         if not shutil.which("apt-get"):
             return f"the programs of {', '.join(PACKAGES)} are missing, and there is no apt-get"
         environment = {**os.environ, "DEBIAN_FRONTEND": "noninteractive"}
         for command in (["update", "-qq"], ["install", "-y", "-qq", "--no-install-recommends", *PACKAGES]):
             with suppress(subprocess.TimeoutExpired):
                 subprocess.run(["apt-get", *command], env=environment, capture_output=True, timeout=300, check=False)
-        if not shutil.which("slurmctld"):
+        if not all(map(shutil.which, PROGRAMS)):
             return f"apt-get could not install {', '.join(PACKAGES)}"
     if (CONFIGURED / "slurm.conf").exists():
         return f"Slurm is configured here already ({CONFIGURED}/slurm.conf)"
