@@ -55,7 +55,7 @@ def test_a_mark_that_includes_a_diverged_run_is_named_below_the_picture_and_besi
     values = [replace(OWN, scores={0: 70, 1: 10, 2: 70}, diverged_seeds=frozenset({1})), BASELINE]
     with drawing.theme():
         figure = reproduction.draw(values, PAPERS)
-    assert captions.caption_of(figure).notes[0].endswith("chance level: 1 of 3 of SFG on CIFAR-10, bursty.")
+    assert captions.caption_of(figure).notes[0].endswith("chance level: SFG on CIFAR-10, bursty (1 of 3 seeds).")
     sentence = describe_reproduction(values, PAPERS)[0]
     assert sentence.endswith("below the published ones. That includes diverged runs, which score at chance level.")
     assert "diverged" not in describe_reproduction([OWN], PAPERS)[0]

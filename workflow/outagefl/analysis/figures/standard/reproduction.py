@@ -144,4 +144,5 @@ def _notes(panels: Mapping[str, Rows]) -> Iterator[str]:
 
 
 def _diverged_runs(value: ReproducedValue) -> str:
-    return f"{len(value.diverged_seeds)} of {value.seeds} of {value.method_label} on {value.setting}"
+    seeds = counted(str(value.seeds), "seeds")
+    return f"{value.method_label} on {value.setting} ({len(value.diverged_seeds)} of {seeds})"
