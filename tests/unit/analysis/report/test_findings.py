@@ -6,6 +6,7 @@ import pandas as pd
 import pytest
 
 from outagefl.analysis.claims.stored import read_claims
+from outagefl.analysis.claims.verdicts import GROUNDS, Grounds
 from outagefl.analysis.measurements.reproduced import ReproducedValue
 from outagefl.analysis.report.shipped import CLAIMS, SCORES, shipped_folders
 from outagefl.analysis.report.summary.papers import ScaleEvidence, paper_findings
@@ -80,7 +81,8 @@ def test_a_conclusion_goes_when_one_of_its_claims_no_longer_supports_it(scales):
 
 def test_a_lead_is_followed_by_the_divergence_that_lowers_it(scales):
     values = {"verdict": "unresolved", "ours": -17.0, "low": -99.0, "high": 65.0, "level": 0.95, "n": 3}
-    text = said("fedswe", with_claim(scales, "F2-stationary", **values, diverged="training diverged: FedSWE (1)"))
+    values[GROUNDS] = Grounds(diverged="FedSWE (1)")
+    text = said("fedswe", with_claim(scales, "F2-stationary", **values))
     assert "published 2.8). That includes diverged runs, which score at chance level." in text
     assert text.count("diverged") == 1
 

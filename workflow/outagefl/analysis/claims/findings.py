@@ -36,7 +36,7 @@ class ClaimSubject:
     @property
     def has_diverged_runs(self) -> bool:
         """Whether training diverged in one of the claim's runs."""
-        return bool(self.result.diverged)
+        return bool(self.result.grounds.diverged)
 
 
 @dataclass(frozen=True)
