@@ -61,7 +61,6 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
     scores = run_scores(folder)
     if scores.empty:
         raise DataError(f"{folder / 'runs.csv'}: has no runs; expected the results of an experiment")
-    scores["diverged"] = [runs.diverged(folder.parent / run) for run in scores["run"]]  # for the trials too
     scores["data"] = [runs.record_of(folder.parent / run, required=["data_note"]).data_note for run in scores["run"]]
     write_csv(scores, target / SCORES)
     write_csv(pd.DataFrame(_origins(scores, folder, settings)), target / ORIGIN)
@@ -72,7 +71,9 @@ def write_evidence(folder: Path, target: Path, figures: Sequence[str] = (), besi
 
 def run_scores(folder: Path) -> pd.DataFrame:
     """Return the score of each run of a scale, beside the published value of its cell."""
-    return pd.DataFrame(_scores(folder, read_yaml(folder / "config.yaml")["study_settings"]))
+    rows = list(_scores(folder, read_yaml(folder / "config.yaml")["study_settings"]))
+    diverged = [runs.diverged(folder.parent / row["run"]) for row in rows]
+    return pd.DataFrame(rows).assign(diverged=diverged)
 
 
 def _scores(folder: Path, studies: Mapping[Any, Any]) -> Iterator[dict[str, Any]]:
@@ -103,7 +104,6 @@ def _scores(folder: Path, studies: Mapping[Any, Any]) -> Iterator[dict[str, Any]
                 "published": None if choice and not is_shared else means.get((run["setting"], run["method"])),
                 "values": json.dumps(choice["value"]) if choice else "",
                 "run": run["run"],
-                "diverged": runs.diverged(root / run["run"]),
             }
         yield from trials.values()
 
