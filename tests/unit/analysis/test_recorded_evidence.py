@@ -521,7 +521,7 @@ def assert_all_scales_and_each_thing_once(report):
     table = page.split('id="fedswe/results/table_2"')[1].split("<details>")[0]
     for words in ("under stationary and staircase", "are on CIFAR-10 under sine", "Some runs are not as in the paper"):
         assert words in table
-    assert "sine availability. Their own differences from the paper: images normalised" in table
+    assert "sine availability. Their differences from the paper include: images normalised" in table
     assert 'Their data: <a href="#data-notes">see the notes</a>.' in table
     assert "fedswe/results/table_2_own_seeds" in ids  # the unfavourable runs stay beside those of Table 2
     assert "not trained" not in table

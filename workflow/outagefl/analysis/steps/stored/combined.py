@@ -117,7 +117,7 @@ def _describe_origins(by_scale: Mapping[str, Cells]) -> Iterator[str]:
         settings = describe_settings(Coverage.of(cells).settings)
         yield f'Our runs at the scale "{scale}" are on {settings}.'
         if deviations[scale]:
-            yield f"Their own differences from the paper: {deviations[scale]}."
+            yield f"Their differences from the paper include: {deviations[scale]}."
         if data[scale]:
             yield f"Their data: {data[scale]}."
         single = [label(cell.method) for cell in cells.cells if len(cell.runs) == 1]
