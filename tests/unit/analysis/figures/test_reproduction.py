@@ -57,8 +57,36 @@ def test_a_mark_that_includes_a_diverged_run_is_named_below_the_picture_and_besi
         figure = reproduction.draw(values, PAPERS)
     assert captions.caption_of(figure).notes[0].endswith("chance level: SFG on CIFAR-10, bursty (1 of 3 seeds).")
     sentence = describe_reproduction(values, PAPERS)[0]
-    assert sentence.endswith("below the published ones. That includes diverged runs, which score at chance level.")
+    assert "below the published ones. That includes diverged runs, which score at chance level." in sentence
+    assert sentence.endswith("Without them, all lie within 0.0\u00a0points of the published ones.")
     assert "diverged" not in describe_reproduction([OWN], PAPERS)[0]
+
+
+def drawn_marks(values):
+    """The figure, and the marker, face colour and position of each mark in its first panel."""
+    with drawing.theme():
+        figure = reproduction.draw(values, PAPERS)
+    lines = [line for line in figure.axes[0].lines if line.get_marker() != "None"]
+    return figure, [(line.get_marker(), line.get_markerfacecolor(), *line.get_xdata()) for line in lines]
+
+
+def test_a_diverged_run_does_not_stretch_the_axis():
+    diverged = replace(OWN, scores={0: 71, 1: 10, 2: 72}, diverged_seeds=frozenset({1}))
+    figure, (arrow, hollow) = drawn_marks([diverged, BASELINE])
+    assert figure.axes[0].get_xlim() == pytest.approx((-2.2, 2.2))
+    assert arrow[0] == "<"
+    assert [text.get_text() for text in figure.axes[0].texts] == ["−19.0"]
+    assert hollow == ("o", "white", 1.5)
+    assert captions.caption_of(figure).legend[-2:] == ("arrow: with diverged runs", "hollow: without diverged runs")
+    assert_nothing_is_cut_off_or_overlaps(figure, widths=(4.4,))
+
+
+def test_a_cell_that_diverges_with_every_seed_has_only_its_arrow():
+    diverged = replace(OWN, scores={0: 10, 1: 10}, diverged_seeds=frozenset({0, 1}))
+    figure, marks = drawn_marks([diverged])
+    assert [mark[0] for mark in marks] == ["<"]
+    assert captions.caption_of(figure).legend[-1] == "arrow: with diverged runs"
+    assert describe_reproduction([diverged], PAPERS)[0].endswith("which score at chance level.")
 
 
 @pytest.mark.slow

@@ -72,6 +72,11 @@ class ReproducedValue:
         """Our value minus the published one."""
         return self.ours - self.published
 
+    def without_diverged_runs(self) -> "ReproducedValue | None":
+        """Return the value of the seeds with which training did not diverge, or None if it always did."""
+        scores = {seed: score for seed, score in self.scores.items() if seed not in self.diverged_seeds}
+        return replace(self, scores=scores, diverged_seeds=frozenset()) if scores else None
+
 
 def reproduced_values(results: Path, scales: Iterable[str]) -> list[ReproducedValue]:
     """Collect the values of all studies, in the order in which the scales list their runs.

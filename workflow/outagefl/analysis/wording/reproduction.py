@@ -35,8 +35,13 @@ def describe_reproduction(values: Sequence[ReproducedValue], papers: Mapping[str
 
 
 def _with_divergence(sentence: str, values: Sequence[ReproducedValue]) -> str:
-    has_diverged_runs = any(each.diverged_seeds for each in values)
-    return f"{sentence} {INCLUDES_DIVERGED}" if has_diverged_runs else sentence
+    if not any(each.diverged_seeds for each in values):
+        return sentence
+    others = filter(None, (each.without_diverged_runs() for each in values))
+    differences = [each.difference for each in others]
+    if not differences:
+        return f"{sentence} {INCLUDES_DIVERGED}"
+    return f"{sentence} {INCLUDES_DIVERGED} Without them, all lie {describe_distance(differences)} the published ones."
 
 
 def _of_paper(values: Sequence[ReproducedValue]) -> str:

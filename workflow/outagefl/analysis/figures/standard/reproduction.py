@@ -16,6 +16,7 @@ from matplotlib.ticker import FuncFormatter, MaxNLocator
 from outagefl.analysis.figures.engine import captions, drawing
 from outagefl.analysis.figures.engine.figure_text import literal
 from outagefl.analysis.measurements.reproduced import ReproducedValue
+from outagefl.analysis.wording.claims import format_number
 from outagefl.analysis.wording.settings import listing, span
 from outagefl.study.display import counted
 
@@ -26,7 +27,9 @@ NAME = 36  # characters in a line of a setting's name
 MARK: dict[str, Any] = {"linestyle": "", "markeredgecolor": "white", "markeredgewidth": 0.4, "clip_on": False}
 OWN: dict[str, Any] = MARK | {"marker": "o", "markersize": 5.5, "color": "#d55e00", "zorder": 4}
 BASELINE: dict[str, Any] = MARK | {"marker": "s", "markersize": 4.5, "color": "#0072b2", "zorder": 3}
+GREY = "#555555"
 PALE = 0.4  # the opacity of a mark that has a single seed
+HOLLOW: dict[str, Any] = {"markerfacecolor": "white", "markeredgewidth": 1}  # a mean without its diverged runs
 
 Rows = dict[str, list[ReproducedValue]]
 
@@ -51,11 +54,14 @@ def draw(values: Sequence[ReproducedValue], papers: Mapping[str, str]) -> Figure
     heights = [sum(map(_height, rows.values())) for rows in panels.values()]
     figure = Figure(figsize=(WIDTH, sum(heights) + FRAME * len(panels) + 0.7), layout="constrained")
     all_axes = figure.subplots(len(panels), sharex=True, squeeze=False, height_ratios=heights).flatten()
+    reach = _reach(shown)
     for axes, (name, rows) in zip(all_axes, panels.items(), strict=True):
-        _draw_panel(axes, rows)
+        _draw_panel(axes, rows, reach)
         axes.set_title(literal(name), loc="left", fontweight="bold", pad=3)
-    _draw_axis(all_axes[-1], max(abs(value.difference) for value in shown))
-    figure.legend(handles=list(_entries(shown)), loc="outside lower center", ncols=3, handlelength=1)
+    _draw_axis(all_axes[-1], reach)
+    entries = list(_entries(shown, reach))
+    columns = 2 if any(value.diverged_seeds for value in shown) else 3  # the entries on divergence are long
+    figure.legend(handles=entries, loc="outside lower center", ncols=columns, handlelength=1)
     captions.describe(figure, _caption(shown), TITLE)
     for note in _notes(panels):
         captions.add_note(figure, note)
@@ -74,14 +80,22 @@ def _height(values: Sequence[ReproducedValue]) -> float:
     return GAP + LANE * len(values)
 
 
-def _draw_panel(axes: Axes, rows: Rows) -> None:
+def _reach(values: Sequence[ReproducedValue]) -> float:
+    """Return how far the axis reaches from zero. That is a point at least, so that small differences look small.
+
+    Diverged runs do not count, because one of them would squeeze all other marks together.
+    """
+    others = filter(None, (value.without_diverged_runs() for value in values))
+    distances = [abs(value.difference) for value in others]
+    return 1.1 * max([1, *distances])
+
+
+def _draw_panel(axes: Axes, rows: Rows, reach: float) -> None:
     """Draw the rows from the top. Each mark has a lane of its own, so that equal values do not hide each other."""
     top, middles = 0.0, []
     for values in rows.values():
         for lane, value in enumerate(values):
-            look = BASELINE if value.is_baseline else OWN
-            y = top + GAP / 2 + LANE * (lane + 0.5)
-            axes.plot(value.difference, y, alpha=PALE if value.seeds == 1 else 1, **look)
+            _draw_value(axes, value, top + GAP / 2 + LANE * (lane + 0.5), reach)
         middles.append(top + _height(values) / 2)
         top += _height(values)
         axes.axhline(top, color="#cccccc", linewidth=0.6)
@@ -90,12 +104,38 @@ def _draw_panel(axes: Axes, rows: Rows) -> None:
     axes.set_ylim(top, 0)
     axes.grid(visible=False, axis="y")
     beside = axes.secondary_yaxis("right")
-    beside.set_ticks(middles, [_seeds(values) for values in rows.values()], color="#555555")
+    beside.set_ticks(middles, [_seeds(values) for values in rows.values()], color=GREY)
 
 
-def _draw_axis(axes: Axes, furthest: float) -> None:
-    """Centre the axis on zero. It spans a point at least, so that small differences look small."""
-    reach = 1.1 * max(furthest, 1)
+def _draw_value(axes: Axes, value: ReproducedValue, y: float, reach: float) -> None:
+    """Draw a value's mark, or an arrow with its number if it lies beyond the axis."""
+    look = (BASELINE if value.is_baseline else OWN) | {"alpha": PALE if value.seeds == 1 else 1}
+    if abs(value.difference) <= reach:
+        axes.plot(value.difference, y, **look)
+    else:
+        _draw_beyond_axis(axes, value.difference, y, reach, look)
+    others = value.without_diverged_runs()
+    if value.diverged_seeds and others:
+        axes.plot(others.difference, y, **look | HOLLOW | {"markeredgecolor": look["color"]})
+
+
+def _draw_beyond_axis(axes: Axes, difference: float, y: float, reach: float, look: Mapping[str, Any]) -> None:
+    side, arrow, alignment = (-1, "<", "left") if difference < 0 else (1, ">", "right")
+    edge = 0.97 * side * reach
+    axes.plot(edge, y, **{**look, "marker": arrow})
+    axes.annotate(
+        format_number(difference),
+        (edge, y),
+        xytext=(-5 * side, 0),
+        textcoords="offset points",
+        horizontalalignment=alignment,
+        verticalalignment="center_baseline",
+        color=look["color"],
+        fontsize=7,
+    )
+
+
+def _draw_axis(axes: Axes, reach: float) -> None:
     axes.set_xlim(-reach, reach)
     axes.xaxis.set_major_locator(MaxNLocator(8, integer=True))
     axes.xaxis.set_major_formatter(FuncFormatter(lambda tick, _: f"{tick:+g}".replace("-", "−") if tick else "0"))
@@ -106,13 +146,17 @@ def _seeds(values: Sequence[ReproducedValue]) -> str:
     return counted(span(value.seeds for value in values), "seeds")
 
 
-def _entries(values: Sequence[ReproducedValue]) -> Iterator[Line2D]:
+def _entries(values: Sequence[ReproducedValue], reach: float) -> Iterator[Line2D]:
     if not all(value.is_baseline for value in values):
         yield Line2D([], [], label="the paper's method or a variant", **OWN)
     if any(value.is_baseline for value in values):
         yield Line2D([], [], label="a baseline", **BASELINE)
     if any(value.seeds == 1 for value in values):
-        yield Line2D([], [], label="pale: one seed", **OWN | {"color": "#555555", "alpha": PALE})
+        yield Line2D([], [], label="pale: one seed", **OWN | {"color": GREY, "alpha": PALE})
+    if any(abs(value.difference) > reach for value in values):
+        yield Line2D([], [], label="arrow: with diverged runs", **OWN | {"color": GREY, "marker": "<"})
+    if any(value.diverged_seeds and value.without_diverged_runs() for value in values):
+        yield Line2D([], [], label="hollow: without diverged runs", **OWN | HOLLOW | {"markeredgecolor": GREY})
 
 
 def _caption(values: Sequence[ReproducedValue]) -> str:
