@@ -77,24 +77,45 @@ dflaa:
 
 fedswe:
   - says:
-      - claim: &leads [F2-fedau, F2-own-seeds, F2-staircase, F2-stationary]
+      - claim: [F2-fedau, F2-own-seeds, F2-staircase, F2-stationary, F2-stationary-k0]
+        when: undecided
+        text: Whether FedSWE leads FedAU on CIFAR-10 is undecided.
+      - &k0_diverged
+        scores: {experiment: dynamics, task: cifar10, availability: stationary, method: fedswe_k0}
+        against: {method: fedau}
+        when: some seeds diverged
+        text: Under stationary availability, {diverged} of {seeds} diverged, and the others give k = 0 a lead of {without_divergence} (published {published}).
+        otherwise: Under stationary availability, FedSWE (k = 0) is {lead} FedAU ({interval}; published {published}).
+      - &km_diverged
+        scores: {experiment: dynamics, task: cifar10, availability: stationary, method: fedswe_km}
+        against: {method: fedau}
+        when: some seeds diverged
+        text: For k = 100, {diverged} of {seeds} diverged there, and the others give {without_divergence} (published {published}).
+        otherwise: Under stationary availability, FedSWE (k = 100) is {lead} FedAU ({interval}; published {published}).
+      - claim: [F2-fedau, F2-own-seeds, F2-staircase]
         when: below published
-        text: We did not find the published lead over FedAU on CIFAR-10.
+        text: We did not find the published lead under changing availability.
       - claim: F2-fedau
-        text: Under sine availability, FedSWE's lead is {difference} ({interval}; published {published}).
+        text: Under the sine, the lead is {difference} (published {published}).
       - claim: F2-own-seeds
-        text: Under staircase availability, its lead is {difference} ({interval}; published {published}).
+        text: Under the staircase, it is {difference} (published {published}).
       - claim: F2-staircase
         text: With the authors' seeds, its lead under the staircase is {difference} ({interval}; published {published}).
-      - claim: F2-stationary
-        text: Under stationary availability, its lead is {difference} ({interval}; published {published}).
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
-        text: "Our sine and staircase runs of FedSWE may understate it: they lack the authors' normalisation of the images."
+        text: These runs lack the authors' normalisation.
     details:
-      - claim: *leads
+      - claim: [F2-fedau, F2-own-seeds]
+        when: other normalisation
+        text: So they may understate FedSWE.
+      - claim: F2-fedau
         when: smaller lead possible
-        text: Our {seeds} do not rule out a smaller lead, so whether FedSWE leads at all is undecided.
+        text: Our {seeds} do not rule out a smaller lead under the sine ({interval}).
+        otherwise: Under the sine, we have {seeds} ({interval}).
+      - claim: F2-own-seeds
+        when: smaller lead possible
+        text: A smaller lead is possible under the staircase ({interval}).
+        otherwise: Under the staircase, we have {seeds} ({interval}).
       - claim: F2-own-seeds-k0
         when: includes published
         text: These runs have FedSWE's interpolation at k = m = 100. For k = 0, which alone has public code, our staircase interval includes the published lead.
@@ -105,13 +126,26 @@ fedswe:
         text: The sine runs have the server learning rate {value}, whereas our tuning prefers {chosen}.
       - claim: F2-own-seeds
         text: The staircase runs have our own seeds, so their table stands apart from Table 2, among our audits.
+      - claim: F2-stationary-k0
+        text: The stationary runs have the authors' normalisation and the seeds that their code names. The paper does not say which seeds its tables use.
+      - claim: F2-stationary-k0
+        when: undecided
+        text: With only {seeds}, intervals are wide.
+      - <<: *k0_diverged
+        text: Over all {seeds}, which the verdict and Table 2 use, k = 0 is {lead} FedAU ({interval}).
+        otherwise: ""
+      - <<: *km_diverged
+        text: Over all {seeds}, k = 100 is {lead} FedAU ({interval}).
+        otherwise: ""
       - claim: F2-stationary
         when: not tested
-        text: We have not yet tested the lead under stationary availability.
+        text: We have not yet tested k = 100 under stationary availability.
     caveat:
+      - <<: *k0_diverged
+        otherwise: ""
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
-        text: "The gap may be our fault: our runs of FedSWE lack the authors' normalisation of the images."
+        text: "The gap under sine and staircase availability may be our fault: those runs of FedSWE lack the authors' normalisation of the images."
   - says:
       - claim: F2-all-staircase
         when: does not hold
@@ -122,9 +156,7 @@ fedswe:
         when: does not hold
         text: *loss
       - claim: F2-all-staircase
-        text: >-
-          That is its loss against stationary availability, over {seeds} that the authors' code names. The paper does not say which
-          seeds its tables use, and the test treats its means as exact.
+        text: That is its loss against stationary availability, over {seeds} that the authors' code names. The test treats the published means as exact.
       - scores: {experiment: dynamics, task: cifar10, method: fedavg_all}
         text: Our accuracies of this baseline lie {distance} the published ones.
     caveat:

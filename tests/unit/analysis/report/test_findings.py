@@ -74,17 +74,46 @@ def test_a_claim_that_gets_tested_replaces_the_sentence_that_it_is_not(scales):
 def test_a_conclusion_goes_when_one_of_its_claims_no_longer_supports_it(scales):
     assert "We did not find the published lead" in said("fedswe", scales)
     values = {"verdict": "reproduced", "ours": 2.5, "low": 1.5, "high": 3.5, "level": 0.95, "n": 3}
-    text = said("fedswe", with_claim(scales, "F2-stationary", **values))
+    text = said("fedswe", with_claim(scales, "F2-staircase", **values))
     assert "We did not find" not in text
-    assert "Under stationary availability, its lead is 2.5 points" in text
+    assert "Whether FedSWE leads" not in text
+    assert "its lead under the staircase is 2.5 points" in text
 
 
 def test_a_lead_is_followed_by_the_divergence_that_lowers_it(scales):
     values = {"verdict": "unresolved", "ours": -17.0, "low": -99.0, "high": 65.0, "level": 0.95, "n": 3}
     values[GROUNDS] = Grounds(diverged="FedSWE (1)")
-    text = said("fedswe", with_claim(scales, "F2-stationary", **values))
-    assert "published 2.8). That includes diverged runs, which score at chance level." in text
-    assert text.count("diverged") == 1
+    text = said("fedswe", with_claim(scales, "F2-staircase", **values))
+    assert "published 2.2). That includes diverged runs, which score at chance level." in text
+
+
+def with_stationary_runs(scales, method, accuracies):
+    """FedAU has 65 % with every seed, and an accuracy of 10 % belongs to a run that diverged."""
+    cell = {"study": "fedswe", "experiment": "dynamics", "setting": "task=cifar10 availability=stationary"}
+    own = pd.DataFrame({"method": method, "seed": [6, 4, 3], "score": accuracies[::-1], "published": 66.0})
+    runs = pd.concat([own, own.assign(method="fedau", score=65.0, published=64.0)])
+    runs = runs.assign(**cell, role="test", diverged=runs["score"] == 10)
+    return with_scores(scales, lambda scores: pd.concat([scores[scores["setting"] != cell["setting"]], runs]))
+
+
+@pytest.mark.parametrize(("method", "k"), [("fedswe_k0", 0), ("fedswe_km", 100)])
+def test_the_seeds_that_did_not_diverge_are_quoted_beside_the_mean_of_all(scales, method, k):
+    text = said("fedswe", with_stationary_runs(scales, method, [68, 10, 64.5]))
+    assert "1 of 3 seeds diverged" in text
+    assert "3.0 and −0.50 points (published 2.0)" in text
+    mean = text.partition(f"k = {k} is 17.5 points behind FedAU (95 % interval")[2]
+    assert mean.partition("). ")[2].startswith("That includes diverged runs")
+
+
+@pytest.mark.parametrize(
+    ("accuracies", "lead", "says_diverged"),
+    [([68, 67, 66], "2.0 points ahead of", False), ([10, 10, 10], "55.0 points behind", True)],
+)
+def test_single_seeds_are_not_quoted_if_none_or_all_diverged(scales, accuracies, lead, says_diverged):
+    text = said("fedswe", with_stationary_runs(scales, "fedswe_k0", accuracies))
+    assert f"FedSWE (k = 0) is {lead} FedAU" in text
+    assert "the others give" not in text
+    assert ("includes diverged runs" in text) == says_diverged
 
 
 @pytest.mark.parametrize(("method", "sentences"), [("limited_merge", 1), ("dfedavg", 2), ("always_on", 0)])

@@ -41,7 +41,12 @@ class ClaimSubject:
 
 @dataclass(frozen=True)
 class CellDifference:
-    """The mean scores of two cells over the seeds that both have, and the interval of their difference."""
+    """The mean scores of two cells over the seeds that both have, and the interval of their difference.
+
+    Attributes:
+        published: The difference between the published values of the cells. NaN if one has none.
+        without_divergence: The difference for each seed with which neither cell diverged.
+    """
 
     ours: float
     other: float
@@ -49,7 +54,18 @@ class CellDifference:
     high: float
     level: float
     seeds: int
-    has_diverged_runs: bool
+    published: float
+    without_divergence: tuple[float, ...]
+
+    @property
+    def diverged_seeds(self) -> int:
+        """The number of seeds with which one of the cells diverged."""
+        return self.seeds - len(self.without_divergence)
+
+    @property
+    def has_diverged_runs(self) -> bool:
+        """Whether training diverged in one of the compared runs."""
+        return self.diverged_seeds > 0
 
 
 @dataclass(frozen=True)
@@ -102,13 +118,23 @@ class PaperEvidence:
         sides = [self._selected(one), self._selected(other)]
         if any(len(side.drop_duplicates(CELL)) != 1 for side in sides):
             return []
-        pairs = sides[0].merge(sides[1], on="seed", suffixes=("", "_other"))
+        pairs = sides[0].merge(sides[1], on="seed", suffixes=("", "_other")).sort_values("seed")
         if len(pairs) < 2:
             return []
-        ours, others = pairs["score"].to_numpy(), pairs["score_other"].to_numpy()
-        low, high = t_interval(ours - others)
-        has_diverged_runs = bool(pairs["diverged"].any() or pairs["diverged_other"].any())
-        return [CellDifference(ours.mean(), others.mean(), low, high, LEVEL, len(pairs), has_diverged_runs)]
+        differences = pairs["score"] - pairs["score_other"]
+        low, high = t_interval(differences.to_numpy())
+        has_diverged = pairs["diverged"] | pairs["diverged_other"]
+        difference = CellDifference(
+            ours=pairs["score"].mean(),
+            other=pairs["score_other"].mean(),
+            low=low,
+            high=high,
+            level=LEVEL,
+            seeds=len(pairs),
+            published=(pairs["published"] - pairs["published_other"]).mean(),
+            without_divergence=tuple(differences[~has_diverged]),
+        )
+        return [difference]
 
     def _agreement(self, selection: Selection) -> list[Subject]:
         # A method that replaces a selected level, as always_on does the availability, did not run in that setting.
@@ -138,6 +164,8 @@ def all_meet(subjects: Sequence[Subject], condition: Condition | None) -> bool:
 
 def _meets(subject: Subject, condition: Condition) -> bool:
     if isinstance(subject, CellDifference):
+        if condition is Condition.SOME_SEEDS_DIVERGED:
+            return 0 < subject.diverged_seeds < subject.seeds
         return condition is Condition.TIE and subject.low <= 0 <= subject.high
     if isinstance(subject, Agreement):
         return False
@@ -146,6 +174,7 @@ def _meets(subject: Subject, condition: Condition) -> bool:
     facts = {
         Condition.NOT_TESTED: not outcomes.has_verdict(result),
         Condition.FAILS: outcomes.outcome(result) == outcomes.FAILS,
+        Condition.UNDECIDED: outcomes.outcome(result) == outcomes.UNDECIDED,
         Condition.BELOW_PUBLISHED: result.high < result.published,
         Condition.INCLUDES_PUBLISHED: result.low <= result.published <= result.high,
         Condition.SMALLER_LEAD_POSSIBLE: result.low <= 0 < result.high < result.published,

@@ -101,7 +101,15 @@ def _of_difference(subject: CellDifference) -> dict[str, str]:
         "ours": f"{subject.ours:.1f} %",
         "other": f"{subject.other:.1f} %",
         "seeds": counted(str(subject.seeds), "seeds"),
+        "published": format_number(subject.published),
+        "diverged": str(subject.diverged_seeds),
+        "without_divergence": _each_in_points(subject.without_divergence),
     }
+
+
+def _each_in_points(differences: Sequence[float]) -> str:
+    """Word several differences: ``2.4 and −0.30 points``. Empty if there are none."""
+    return f"{listing(map(format_number, differences))}{NO_BREAK}points" if differences else ""
 
 
 def _of_agreement(subject: Agreement) -> dict[str, str]:

@@ -20,6 +20,7 @@ class Condition(StrEnum):
 
     NOT_TESTED = "not tested"
     FAILS = "does not hold"
+    UNDECIDED = "undecided"
     BELOW_PUBLISHED = "below published"  # the whole interval is
     INCLUDES_PUBLISHED = "includes published"
     SMALLER_LEAD_POSSIBLE = "smaller lead possible"  # the interval includes no lead, a lead, but not the published one
@@ -28,6 +29,7 @@ class Condition(StrEnum):
     OTHER_NORMALISATION = "other normalisation"
     OTHER_VALUE = "other value than chosen"  # for the sentence's ``key``
     TIE = "tie"  # the interval of a difference includes zero
+    SOME_SEEDS_DIVERGED = "some seeds diverged"  # in one of the two cells of a difference, and not with all seeds
 
 
 class Sentence(FileModel):
