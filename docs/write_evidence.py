@@ -2,12 +2,13 @@
 
 A table stands between ``<!-- table: KIND ARGUMENT … -->`` and ``<!-- end -->``. A study's name may begin with a
 folder of docs/evidence, as in ``full_cpu/fedswe``. The tables ``coverage``, ``claims`` and ``scores`` can join
-several folders, as in ``full_cpu/fedswe+fedswe``. ``make evidence`` calls this script.
+several folders, as in ``full_cpu/fedswe+fedswe``. In ``scores`` and ``seeds``, a study's name may end with one of its
+experiments, as in ``fedswe:own_seeds``. ``make evidence`` calls this script.
 """
 
 import math
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 
 import pandas as pd
@@ -26,6 +27,7 @@ from outagefl.analysis.tables.standard.leaderboard import first_groups, for_read
 from outagefl.analysis.wording.claims import format_level, format_number, unit
 from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.analysis.wording.papers import place_of
+from outagefl.analysis.wording.symbols import DIVERGED
 from outagefl.errors import require_known
 from outagefl.study.config import read_claims as read_declared_claims
 from outagefl.study.config import read_study, read_yaml
@@ -111,14 +113,41 @@ def result(study: str, name: str, *headings: str) -> Rows:
 
 def scores(study: str, *methods: str) -> Rows:
     """The mean scores of some methods beside the published ones, with a row for each trained setting."""
-    places = _locate_all(study)
-    runs = pd.concat(pd.read_csv(folder / "scores.csv") for folder, _ in places)
-    runs = runs[(runs["study"] == places[0][1]) & runs["method"].isin(methods)].drop_duplicates("run")
+    runs = _scored_runs(study, methods)
     yield ["ours (published)", *map(label, methods)]
     for setting, own in runs.groupby("setting", sort=False):
-        levels = [label(each.partition("=")[2]) for each in str(setting).split()]
         cells = [_mean_score(own[own["method"] == method], own["seed"].nunique()) for method in methods]
-        yield [", ".join(levels), *cells]
+        yield [_setting_label(str(setting)), *cells]
+
+
+def by_seed(study: str, *methods: str) -> Rows:
+    """The score of each run of some methods, with their mean and the published one."""
+    runs = _scored_runs(study, methods)
+    seeds = sorted(set(runs["seed"]))
+    yield ["setting", "method", *(f"seed {seed}" for seed in seeds), "mean (published)"]
+    for (setting, method), own in runs.groupby(["setting", "method"], sort=False):
+        texts = {run["seed"]: _score_of_run(run) for _, run in own.iterrows()}
+        cells = [texts.get(seed, NOT_TRAINED) for seed in seeds]
+        yield [_setting_label(str(setting)), label(str(method)), *cells, _mean_score(own, len(seeds))]
+
+
+def _scored_runs(names: str, methods: Sequence[str]) -> pd.DataFrame:
+    """Return the rows of ``scores.csv`` that belong to these methods, with each run once."""
+    tables = []
+    for folder, name in _locate_all(names):
+        study, _, experiment = name.partition(":")
+        runs = pd.read_csv(folder / "scores.csv")
+        runs = runs[(runs["study"] == study) & runs["method"].isin(methods)]
+        tables.append(runs[runs["experiment"] == experiment] if experiment else runs)
+    return pd.concat(tables).drop_duplicates("run")
+
+
+def _setting_label(setting: str) -> str:
+    return ", ".join(label(each.partition("=")[2]) for each in setting.split())
+
+
+def _score_of_run(run: pd.Series) -> str:
+    return f"{run['score']:.1f}{DIVERGED if run['diverged'] else ''}"
 
 
 def _mean_score(runs: pd.DataFrame, seeds: int) -> str:
@@ -200,6 +229,7 @@ def _table(place: re.Match[str]) -> str:
         "coverage": coverage,
         "result": result,
         "scores": scores,
+        "seeds": by_seed,
         "claims": claims,
         "leaderboard": leaderboard,
     }

@@ -441,6 +441,20 @@ def test_the_table_of_scores_joins_folders_and_gives_no_mean_of_fewer_seeds(tmp_
     assert small[1:] == ["70.0 (71.5)", "not trained"]
 
 
+def test_the_table_of_seeds_has_one_experiment_and_marks_a_diverged_run(tmp_path):
+    (tmp_path / "scores.csv").write_text(
+        "study,experiment,setting,method,seed,score,published,run,diverged\n"
+        "fedswe,dynamics,task=small,fedau,3,70,71.5,a,False\n"
+        "fedswe,dynamics,task=small,fedau,4,10,71.5,b,True\n"
+        "fedswe,dynamics,task=small,fedswe_k0,4,60,72,c,False\n"
+        "fedswe,own_seeds,task=small,fedau,100,50,71.5,d,False\n"
+    )
+    heading, fedau, fedswe = SCRIPT["by_seed"](f"{tmp_path}/fedswe:dynamics", "fedau", "fedswe_k0")
+    assert heading[2:] == ["seed 3", "seed 4", "mean (published)"]
+    assert fedau[2:] == ["70.0", "10.0\u00a0(diverged)", "40.0 (71.5)"]
+    assert fedswe[2:] == ["not trained", "60.0", "1 of 2 seeds"]
+
+
 def cyclic_curves(metric, experiment="cyclic_start_seeds", method="fedswe"):
     """The recorded curves of a method, with a row for each round and a column for each k and seed."""
     index = pd.read_csv(RECORDED / "paper/runs.csv").query("experiment == @experiment and method == @method")
