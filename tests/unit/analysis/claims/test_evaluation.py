@@ -9,11 +9,14 @@ import pandas as pd
 import pytest
 import yaml
 
+from outagefl.analysis.claims import selection
 from outagefl.analysis.claims.evidence import contrasts
 from outagefl.analysis.claims.selection import TrainedExperiment
-from outagefl.analysis.claims.verdicts import COLUMNS, SIZE_OPEN
+from outagefl.analysis.claims.verdicts import COLUMNS, SIZE_OPEN, from_table
 from outagefl.analysis.measurements.runs import read_index
 from outagefl.analysis.steps.claims import evaluate
+from outagefl.analysis.tables.standard.claims import short_outcome
+from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.errors import ConfigError
 from outagefl.study.formats.claim import Claim
 from tests.paths import REPOSITORY
@@ -170,6 +173,16 @@ def test_a_claim_without_all_runs_of_a_look_stays_at_the_one_before(many):
     found = table({"C": nothing}, many).loc["C"]
     assert (found["n"], found["verdict"]) == (12, "too close to call here")
     assert found["seeds_needed"] > 12
+
+
+def test_a_diverged_run_is_named_beside_the_outcome_and_no_seeds_are_promised(runs, monkeypatch):
+    claims = {"C": gain(**of("gain", method="same", baseline="dfedavg"), within=0.01)}
+    [usual] = from_table(table(claims, runs).reset_index())
+    assert "more seeds might decide" in describe_outcome(usual)
+    monkeypatch.setattr(selection, "divergence_note", lambda *_: "same (1)")
+    [diverged] = from_table(table(claims, runs).reset_index())
+    assert describe_outcome(diverged) == "undecided"
+    assert short_outcome(diverged).endswith("training diverged)")
 
 
 def test_no_effect_is_less_than_a_published_one(runs):

@@ -354,7 +354,9 @@ def _with_verdict(analysed: _AnalysedClaim, judgement: Judgement) -> ClaimResult
         verdict = verdicts.TOO_CLOSE
     if size := evidence.bounds(claim, analysed.experiment.margin).size:
         result = replace(result, size_low=evidence.in_unit(claim, size[0]), size_high=evidence.in_unit(claim, size[1]))
-    result = replace(result, verdict=verdict, seeds_needed=judgement.seeds_needed(), **judgement.corrected._asdict())
+    # A run at chance level dominates the effect and the spread, so no number of seeds follows from them.
+    seeds_needed = np.nan if result.grounds.diverged else judgement.seeds_needed()
+    result = replace(result, verdict=verdict, seeds_needed=seeds_needed, **judgement.corrected._asdict())
     return equal_tuning.limit_verdict(claim, result, analysed.experiment, analysed.runs[0])
 
 

@@ -44,6 +44,11 @@ def qualifier(result: ClaimResult) -> str:
     return ", ".join(filter(None, remarks))
 
 
+def divergence_limit(result: ClaimResult) -> str:
+    """Return the limit of an outcome that rests on a diverged run. Empty for any other."""
+    return "training diverged" if result.diverged else ""
+
+
 def why_undecided(result: ClaimResult, *, is_narrow: bool = False) -> str:
     """Word ``outcomes.undecided_reason``, for a column of a terminal if ``is_narrow``. Empty if there is none."""
     reason = undecided_reason(result)

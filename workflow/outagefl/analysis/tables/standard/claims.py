@@ -11,7 +11,7 @@ from outagefl.analysis.claims.verdicts import THEORY, ClaimResult
 from outagefl.analysis.measurements.fidelity import REDUCED
 from outagefl.analysis.measurements.numbers import DASH, NO_BREAK, p_value
 from outagefl.analysis.wording.claims import calibration, describe_basis, format_level, notices
-from outagefl.analysis.wording.outcomes import describe_outcome, qualifier, why_undecided
+from outagefl.analysis.wording.outcomes import describe_outcome, divergence_limit, qualifier, why_undecided
 from outagefl.analysis.wording.papers import in_order
 from outagefl.study.formats.claim import ABOUT, AT_LEAST, AT_MOST, ERRATA, HEADLINE
 
@@ -91,11 +91,12 @@ def _with_short_limits(word: str, row: ClaimResult) -> str:
 
 
 def _verdict_limits(row: ClaimResult) -> str:
-    """Say whether a verdict rests on a computation, and whether on reduced runs. The text may be empty."""
+    """Say whether a verdict rests on a computation, on reduced runs or on diverged ones. The text may be empty."""
     limits = ["theory"] if row.is_theory else []
     if row.fidelity == REDUCED:
         limits.append(REDUCED)
-    return ", ".join(limits)
+    limits.append(divergence_limit(row))
+    return ", ".join(filter(None, limits))
 
 
 def numbers(row: ClaimResult, unit: str) -> dict[str, str]:
