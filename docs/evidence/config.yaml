@@ -8908,6 +8908,7 @@ only:
 - sfg/flash_stand_in
 - fedswe/own_seeds
 - fedswe/table_2:cifar10:availability=stationary+staircase:method=fedavg_all
+- fedswe/table_2:cifar10:availability=stationary:method=fedau+fedswe_k0
 calls:
 - study: fedswe
   only:
@@ -8925,6 +8926,7 @@ calls:
 - study: fedswe
   only:
   - fedswe/table_2:cifar10:availability=stationary+staircase:method=fedavg_all
+  - fedswe/table_2:cifar10:availability=stationary:method=fedau+fedswe_k0
   overrides:
     experiments:
       dynamics:
