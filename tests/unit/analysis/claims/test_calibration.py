@@ -8,7 +8,7 @@ import numpy as np
 import pandas as pd
 import pytest
 
-from outagefl.analysis.claims import registry
+from outagefl.analysis.claims import calibration, registry
 from outagefl.analysis.claims.calibration import matches_published_round
 from outagefl.analysis.claims.evaluation import compare_with_published
 from outagefl.analysis.claims.selection import TrainedExperiment
@@ -231,6 +231,18 @@ def test_an_added_experiment_is_compared_with_the_papers_nearest_run(tmp_path, r
     rows = calibration_table.to_table(compare_with_published(experiments))
     assert set(rows["metric"]) == metrics
     assert rows["passed"].all()
+
+
+def test_a_value_with_a_diverged_run_says_so_and_a_file_without_that_column_still_opens(tmp_path, monkeypatch):
+    mine = {"title": "Mine", "methods": ["fedau"], "analysis": {"baseline": "fedau"}}
+    experiments = fedswe(tmp_path, "paper", lambda _: {2000: 10}, ("mine",), experiments={"mine": mine})
+    monkeypatch.setattr(calibration.runs, "diverged", lambda folder: folder.name == "0")
+    rows = calibration_table.to_table(compare_with_published(experiments)).query("metric == 'test'")
+    file = tmp_path / "calibration.csv"
+    write_csv(rows, file)
+    assert [row["ours"] for row in calibration_table.page_rows(file)] == ["10.0\u00a0(diverged)"]
+    write_csv(rows.drop(columns="diverged"), file)
+    assert [row["ours"] for row in calibration_table.page_rows(file)] == ["10.0"]
 
 
 def test_no_override_changes_the_tolerance():

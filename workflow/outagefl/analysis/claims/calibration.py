@@ -105,6 +105,7 @@ def _compare_method(
         return
     is_tuned = first.get(tuning.FACTOR) == tuning.TUNED
     is_complete = has_same_length(ours, full)
+    has_diverged = any(runs.diverged(experiment.root / run) for run in rows["run"])
 
     def comparison(entry: Mapping[Hashable, Any], value: float, passed: bool) -> PublishedComparison:
         return PublishedComparison(
@@ -120,6 +121,7 @@ def _compare_method(
             is_tuned=is_tuned,
             task=_task(experiment, first),
             score=experiment.score,
+            diverged=has_diverged,
         )
 
     applicable = _published_for(ours, published)

@@ -28,6 +28,7 @@ class PublishedComparison:
         is_tuned: Whether the runs had tuned hyperparameters.
         task: Data set, network and protocol. Other experiments with the same task share a failed calibration.
         score: What the runs are scored by.
+        diverged: Whether training diverged in one of the runs behind our value.
     """
 
     setting: str
@@ -42,6 +43,7 @@ class PublishedComparison:
     is_tuned: bool
     task: str
     score: Score = ACCURACY
+    diverged: bool = False
 
 
 @dataclass(frozen=True)

@@ -12,6 +12,7 @@ from outagefl.analysis.measurements.runs import read_table
 from outagefl.analysis.measurements.score import COLUMNS as SCORE_COLUMNS
 from outagefl.analysis.measurements.score import Score
 from outagefl.analysis.wording.calibration import format_round
+from outagefl.analysis.wording.symbols import DIVERGED
 from outagefl.study.display import label
 from outagefl.study.tuning import TUNED
 
@@ -34,7 +35,7 @@ def to_table(comparisons: Mapping[str, Sequence[PublishedComparison]]) -> pd.Dat
                 rows.append({**vars(each), "experiment": experiment, "hyperparameters": tuning, **each.score.columns})
     filled = {column for row in rows for column in row}
     of_scores = [column for column in SCORE_COLUMNS if column in filled]
-    return pd.DataFrame(rows, columns=[*COLUMNS, *of_scores])
+    return pd.DataFrame(rows, columns=[*COLUMNS, "diverged", *of_scores])
 
 
 def page_rows(path: Path) -> list[dict[str, Any]]:
@@ -49,6 +50,8 @@ def page_rows(path: Path) -> list[dict[str, Any]]:
         else:
             value = f"{FINALS[row['metric']]} {score.heading}"
             values = {key: score.number(row[key], 1) for key in ("published", "ours")}
+        if row.get("diverged"):  # earlier releases did not write this column
+            values["ours"] += DIVERGED
         rows.append(
             {
                 **{key: row[key] for key in ("experiment", "setting", "seeds", "passed")},
