@@ -84,17 +84,17 @@ fedswe:
         scores: {experiment: dynamics, task: cifar10, availability: stationary, method: fedswe_k0}
         against: {method: fedau}
         when: some seeds diverged
-        text: Under stationary availability, {diverged} of {seeds} diverged, and the others give k = 0 a lead of {without_divergence} (published {published}).
+        text: Under stationary availability, {diverged} of {seeds} diverged. With the others, FedSWE (k = 0) leads FedAU by {without_divergence} (published {published}).
         otherwise: Under stationary availability, FedSWE (k = 0) is {lead} FedAU ({interval}; published {published}).
       - &km_diverged
         scores: {experiment: dynamics, task: cifar10, availability: stationary, method: fedswe_km}
         against: {method: fedau}
         when: some seeds diverged
-        text: For k = 100, {diverged} of {seeds} diverged there, and the others give {without_divergence} (published {published}).
+        text: For k = 100, {diverged} of {seeds} diverged. With the others, its lead is {without_divergence} (published {published}).
         otherwise: Under stationary availability, FedSWE (k = 100) is {lead} FedAU ({interval}; published {published}).
       - claim: [F2-fedau, F2-own-seeds, F2-staircase]
         when: below published
-        text: We did not find the published lead under changing availability.
+        text: We did not find the published lead elsewhere (k = 100).
       - claim: F2-fedau
         text: Under the sine, the lead is {difference} (published {published}).
       - claim: F2-own-seeds
@@ -103,11 +103,11 @@ fedswe:
         text: With the authors' seeds, its lead under the staircase is {difference} ({interval}; published {published}).
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
-        text: These runs lack the authors' normalisation.
+        text: Both lack the authors' normalisation.
     details:
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
-        text: So they may understate FedSWE.
+        text: So the sine and staircase runs may understate FedSWE.
       - claim: F2-fedau
         when: smaller lead possible
         text: Our {seeds} do not rule out a smaller lead under the sine ({interval}).
@@ -118,8 +118,8 @@ fedswe:
         otherwise: Under the staircase, we have {seeds} ({interval}).
       - claim: F2-own-seeds-k0
         when: includes published
-        text: These runs have FedSWE's interpolation at k = m = 100. For k = 0, which alone has public code, our staircase interval includes the published lead.
-        otherwise: These runs have FedSWE's interpolation at k = m = 100. With k = 0, the lead under the staircase is {difference} ({interval}; published {published}).
+        text: For k = 0, which alone has public code, our staircase interval includes the published lead.
+        otherwise: With k = 0, the lead under the staircase is {difference} ({interval}; published {published}).
       - claim: F2-fedau
         when: other value than chosen
         key: server_learning_rate
@@ -132,20 +132,20 @@ fedswe:
         when: undecided
         text: With only {seeds}, intervals are wide.
       - <<: *k0_diverged
-        text: Over all {seeds}, which the verdict and Table 2 use, k = 0 is {lead} FedAU ({interval}).
+        text: Over all {seeds}, which the verdict and Table 2 use, k = 0 is {lead} FedAU.
         otherwise: ""
       - <<: *km_diverged
-        text: Over all {seeds}, k = 100 is {lead} FedAU ({interval}).
+        text: Over all {seeds}, k = 100 is {lead} FedAU.
         otherwise: ""
       - claim: F2-stationary
         when: not tested
-        text: We have not yet tested k = 100 under stationary availability.
+        text: The stationary comparison of k = 100 does not yet have all its runs.
     caveat:
       - <<: *k0_diverged
         otherwise: ""
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
-        text: "The gap under sine and staircase availability may be our fault: those runs of FedSWE lack the authors' normalisation of the images."
+        text: Under sine and staircase availability our runs may understate FedSWE, because they lack the authors' normalisation of the images.
   - says:
       - claim: F2-all-staircase
         when: does not hold

@@ -377,8 +377,8 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
 )
 def test_fedswes_cells_pass_calibration_as_stated(folder, name):
     cells = pd.read_csv(folder / "calibration.csv").query("experiment == @name")
-    has_diverged = (cells["method"] == "fedswe_k0") & (cells["setting"] == "stationary availability")  # no baseline
-    assert set(cells.loc[~has_diverged, "passed"]) == {True}
+    assert set(cells.loc[~cells["diverged"], "passed"]) == {True}
+    assert set(cells.loc[cells["diverged"], "method"]) <= {"fedswe_k0"}  # which is no baseline
 
 
 def test_the_runs_with_more_nodes_agree_with_figure_6_as_stated():

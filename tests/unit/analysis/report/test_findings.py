@@ -101,8 +101,7 @@ def test_the_seeds_that_did_not_diverge_are_quoted_beside_the_mean_of_all(scales
     text = said("fedswe", with_stationary_runs(scales, method, [68, 10, 64.5]))
     assert "1 of 3 seeds diverged" in text
     assert "3.0 and −0.50 points (published 2.0)" in text
-    mean = text.partition(f"k = {k} is 17.5 points behind FedAU (95 % interval")[2]
-    assert mean.partition("). ")[2].startswith("That includes diverged runs")
+    assert f"k = {k} is 17.5 points behind FedAU. That includes diverged runs" in text
 
 
 @pytest.mark.parametrize(
@@ -112,7 +111,7 @@ def test_the_seeds_that_did_not_diverge_are_quoted_beside_the_mean_of_all(scales
 def test_single_seeds_are_not_quoted_if_none_or_all_diverged(scales, accuracies, lead, says_diverged):
     text = said("fedswe", with_stationary_runs(scales, "fedswe_k0", accuracies))
     assert f"FedSWE (k = 0) is {lead} FedAU" in text
-    assert "the others give" not in text
+    assert "With the others" not in text
     assert ("includes diverged runs" in text) == says_diverged
 
 
