@@ -96,26 +96,18 @@ fedswe:
         when: below published
         text: We did not find the published lead elsewhere (k = 100).
       - claim: F2-fedau
-        text: Under the sine, the lead is {difference} (published {published}).
+        text: Under the sine, the lead is {difference} ({interval}; published {published}).
       - claim: F2-own-seeds
-        text: Under the staircase, it is {difference} (published {published}).
+        text: Under the staircase, it is {difference} ({interval}; published {published}).
       - claim: F2-staircase
         text: With the authors' seeds, its lead under the staircase is {difference} ({interval}; published {published}).
-      - claim: [F2-fedau, F2-own-seeds]
-        when: other normalisation
-        text: Both lack the authors' normalisation.
     details:
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
-        text: So the sine and staircase runs may understate FedSWE.
-      - claim: F2-fedau
+        text: The sine and staircase runs may understate FedSWE, because they lack the authors' normalisation of the images.
+      - claim: [F2-fedau, F2-own-seeds]
         when: smaller lead possible
-        text: Our {seeds} do not rule out a smaller lead under the sine ({interval}).
-        otherwise: Under the sine, we have {seeds} ({interval}).
-      - claim: F2-own-seeds
-        when: smaller lead possible
-        text: A smaller lead is possible under the staircase ({interval}).
-        otherwise: Under the staircase, we have {seeds} ({interval}).
+        text: Their {seeds} do not rule out a smaller lead.
       - claim: F2-own-seeds-k0
         when: includes published
         text: For k = 0, which alone has public code, our staircase interval includes the published lead.
