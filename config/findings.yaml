@@ -137,7 +137,7 @@ fedswe:
         otherwise: ""
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
-        text: Under sine and staircase availability our runs may understate FedSWE, because they lack the authors' normalisation of the images.
+        text: "Under sine and staircase availability, FedSWE's lower accuracies may be our fault: those runs lack the authors' normalisation of the images."
   - says:
       - claim: F2-all-staircase
         when: does not hold
