@@ -105,9 +105,10 @@ def _compare_method(
         return
     is_tuned = first.get(tuning.FACTOR) == tuning.TUNED
     is_complete = has_same_length(ours, full)
-    has_diverged = any(runs.diverged(experiment.root / run) for run in rows["run"])
 
-    def comparison(entry: Mapping[Hashable, Any], value: float, passed: bool) -> PublishedComparison:
+    def comparison(
+        entry: Mapping[Hashable, Any], value: float, passed: bool, *, diverged: bool = False
+    ) -> PublishedComparison:
         return PublishedComparison(
             setting=first["setting"],
             method=first["method"],
@@ -121,16 +122,17 @@ def _compare_method(
             is_tuned=is_tuned,
             task=_task(experiment, first),
             score=experiment.score,
-            diverged=has_diverged,
+            diverged=diverged,
         )
 
     applicable = _published_for(ours, published)
     if not applicable:
         yield from (comparison(entry, math.nan, False) for entry in _published_for(full, published)[:1])
         return
-    finals = runs.finals(rows, experiment.root, experiment.tail).groupby("metric")["value"]
+    finals = runs.finals(rows, experiment.root, experiment.tail)
+    has_diverged = bool(finals["diverged"].any())
     measured = Measured(
-        {str(metric): values.to_numpy() for metric, values in finals},
+        {str(metric): values.to_numpy() for metric, values in finals.groupby("metric")["value"]},
         runs.mean_accuracy(rows, experiment.root),
         is_complete,
         experiment.score,
@@ -139,7 +141,7 @@ def _compare_method(
         if is_tuned and entry["metric"] == ROUNDS:  # tuning for the final accuracy may change the early speed
             continue
         if result := measured.against(entry, experiment.calibration):
-            yield comparison(entry, *result)
+            yield comparison(entry, *result, diverged=has_diverged)
 
 
 def matches_published_round(
