@@ -25,7 +25,7 @@ from outagefl.analysis.tables.standard.claims import sort_claims
 from outagefl.analysis.tables.standard.contents import NOT_TRAINED
 from outagefl.analysis.tables.standard.leaderboard import first_groups, for_readers, read_leaderboard
 from outagefl.analysis.wording.claims import format_level, format_number, unit
-from outagefl.analysis.wording.outcomes import describe_outcome, divergence_limit
+from outagefl.analysis.wording.outcomes import describe_outcome
 from outagefl.analysis.wording.papers import place_of
 from outagefl.analysis.wording.symbols import DIVERGED
 from outagefl.errors import require_known
@@ -174,7 +174,7 @@ def claims(study: str, *others: str) -> Rows:
             ours,
             format_level(row.level),
             f"{row.n:.0f}",
-            describe_outcome(row, divergence_limit(row)),
+            describe_outcome(row),
         ]
 
 

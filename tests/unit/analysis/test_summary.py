@@ -358,6 +358,7 @@ def test_of_several_main_claims_the_first_with_a_verdict_leads():
 def test_a_result_from_diverged_runs_says_so():
     [statement] = finding(replace(LEAD, diverged="training diverged: A (2)")).statements
     assert plain(statement).endswith(", but training diverged: A (2).")
+    assert plain(statement).count("diverged") == 1
 
 
 def test_numbers_and_symbols_keep_their_meaning():

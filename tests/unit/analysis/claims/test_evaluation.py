@@ -181,8 +181,8 @@ def test_a_diverged_run_is_named_beside_the_outcome_and_no_seeds_are_promised(ru
     assert "more seeds might decide" in describe_outcome(usual)
     monkeypatch.setattr(selection, "divergence_note", lambda *_: "same (1)")
     [diverged] = from_table(table(claims, runs).reset_index())
-    assert describe_outcome(diverged) == "undecided"
-    assert short_outcome(diverged).endswith("training diverged)")
+    assert describe_outcome(diverged) == "undecided (training diverged)"
+    assert short_outcome(diverged).count("training diverged") == 1
 
 
 def test_no_effect_is_less_than_a_published_one(runs):

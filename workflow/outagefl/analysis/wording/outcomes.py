@@ -41,6 +41,7 @@ def qualifier(result: ClaimResult) -> str:
         remarks.append(f"without {result.left_out}")
     if result.is_partial and has_verdict(result):
         remarks.append(f"run in {result.settings_run:.0f} of {result.settings_claimed:.0f} settings")
+    remarks.append(divergence_limit(result))
     return ", ".join(filter(None, remarks))
 
 

@@ -175,7 +175,7 @@ def _texts(claim: ClaimResult, usual_level: str) -> tuple[str, str]:
     value = "" if math.isnan(claim.ours) else f"{format_number(claim.ours)} {unit(claim)}\n"
     if _level(claim) not in ("", usual_level):
         value += f"({_level(claim)})\n"
-    outcome = describe_outcome(claim, claim.diverged)
+    outcome = describe_outcome(claim)
     return literal(name, HEADLINE), literal(value + outcome, RESULT)
 
 

@@ -5,7 +5,7 @@ A claim may have a ``role``: ``lead`` is the study's main result, and ``reason``
 
 from collections import Counter
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 import pandas as pd
 
@@ -57,9 +57,10 @@ class Statement:
     def of(cls, result: ClaimResult) -> "Statement":
         """Put a result into words."""
         is_demonstration = result.fidelity == fidelity.DEMONSTRATION
-        label = "" if is_demonstration else f"{capitalised(describe_outcome(result))}."
+        described = describe_outcome(replace(result, diverged=""))  # the sentence after it names the diverged runs
+        label = "" if is_demonstration else f"{capitalised(described)}."
         if label and result.role == "reason":  # it follows the main claim, whose outcome may be another
-            label = f"The explanation {_AS_VERB.get(outcomes.outcome(result), '')}{describe_outcome(result)}."
+            label = f"The explanation {_AS_VERB.get(outcomes.outcome(result), '')}{described}."
         measured = f"{describe_measurement(result)} {describe_incomplete_tuning(result)}".strip()
         return cls(outcomes.outcome(result), label, measured)
 

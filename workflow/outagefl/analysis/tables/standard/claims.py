@@ -84,18 +84,17 @@ def short_outcome(row: ClaimResult) -> str:
 
 
 def _with_short_limits(word: str, row: ClaimResult) -> str:
-    limits = [why_undecided(row, is_narrow=True), _verdict_limits(row)]
+    limits = [why_undecided(row, is_narrow=True), _verdict_limits(row), divergence_limit(row)]
     if row.is_partial and row.fidelity == REDUCED:
         limits.append(f"{row.settings_run:.0f} of {row.settings_claimed:.0f} settings")
     return f"{word} ({', '.join(filter(None, limits))})" if any(limits) else word
 
 
 def _verdict_limits(row: ClaimResult) -> str:
-    """Say whether a verdict rests on a computation, on reduced runs or on diverged ones. The text may be empty."""
+    """Say whether a verdict rests on a computation or on reduced runs. The text may be empty."""
     limits = ["theory"] if row.is_theory else []
     if row.fidelity == REDUCED:
         limits.append(REDUCED)
-    limits.append(divergence_limit(row))
     return ", ".join(filter(None, limits))
 
 
