@@ -182,6 +182,7 @@ def test_a_diverged_run_is_named_beside_the_outcome_and_no_seeds_are_promised(ru
     monkeypatch.setattr(selection, "divergence_note", lambda *_: "same (1)")
     [diverged] = from_table(table(claims, runs).reset_index())
     assert describe_outcome(diverged) == "undecided (training diverged)"
+    assert short_outcome(diverged).endswith("training diverged)")
     assert short_outcome(diverged).count("training diverged") == 1
 
 
