@@ -92,16 +92,16 @@ fedswe:
         when: some seeds diverged
         text: For k = 100, {diverged} of {seeds} diverged. With the others, its lead is {without_divergence} (published {published}).
         otherwise: Under stationary availability, FedSWE (k = 100) is {lead} FedAU ({interval}; published {published}).
-      - claim: [F2-fedau, F2-own-seeds, F2-staircase]
-        when: below published
-        text: We did not find the published lead elsewhere (k = 100).
       - claim: F2-fedau
-        text: Under the sine, the lead is {difference} ({interval}; published {published}).
-      - claim: F2-own-seeds
-        text: Under the staircase, it is {difference} ({interval}; published {published}).
+        text: Under the sine, the lead of k = 100 is {difference} ({interval}; published {published}).
       - claim: F2-staircase
         text: With the authors' seeds, its lead under the staircase is {difference} ({interval}; published {published}).
     details:
+      - claim: F2-own-seeds
+        text: Under the staircase, it is {difference} with our own seeds ({interval}; published {published}).
+      - claim: [F2-fedau, F2-own-seeds, F2-staircase]
+        when: below published
+        text: We did not find the published lead in either setting.
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation
         text: The sine and staircase runs may understate FedSWE, because they lack the authors' normalisation of the images.
@@ -130,10 +130,11 @@ fedswe:
         text: Over all {seeds}, k = 100 is {lead} FedAU.
         otherwise: ""
       - claim: F2-stationary
-        when: not tested
-        text: The stationary comparison of k = 100 does not yet have all its runs.
+        text: For k = 100 no code is public, and we chose its server learning rate ourselves.
     caveat:
       - <<: *k0_diverged
+        otherwise: ""
+      - <<: *km_diverged
         otherwise: ""
       - claim: [F2-fedau, F2-own-seeds]
         when: other normalisation

@@ -8909,6 +8909,7 @@ only:
 - fedswe/own_seeds
 - fedswe/table_2:cifar10:availability=stationary+staircase:method=fedavg_all
 - fedswe/table_2:cifar10:availability=stationary:method=fedau+fedswe_k0
+- fedswe/table_2:cifar10:availability=stationary:method=fedau+fedswe_k0+fedswe_km
 calls:
 - study: fedswe
   only:
@@ -8927,6 +8928,7 @@ calls:
   only:
   - fedswe/table_2:cifar10:availability=stationary+staircase:method=fedavg_all
   - fedswe/table_2:cifar10:availability=stationary:method=fedau+fedswe_k0
+  - fedswe/table_2:cifar10:availability=stationary:method=fedau+fedswe_k0+fedswe_km
   overrides:
     experiments:
       dynamics:

@@ -230,19 +230,42 @@ def test_with_seed_4_fedswe_diverges_and_its_baselines_do_not():
     assert "All three runs of FedSWE with seed 4 diverge" in unwrapped(FEDSWE)
 
 
-def test_the_pages_state_the_stationary_leads_of_the_seeds_that_did_not_diverge():
+def stationary_scores(column="score"):
+    """A column of FedSWE's stationary runs, with a row for each seed and a column for each method."""
     runs = pd.read_csv(SHIPPED / "scores.csv").query("setting == 'task=cifar10 availability=stationary'")
-    by_seed = runs.pivot(index="seed", columns="method", values="score")
-    published = runs.groupby("method")["published"].mean()
-    leads = by_seed["fedswe_k0"] - by_seed["fedau"]
-    both = f"{leads[3]:.1f} and {leads[6]:.1f}"
-    claim = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == "F2-stationary-k0")
+    return runs.pivot(index="seed", columns="method", values=column)
+
+
+def of_seeds_3_and_6(values):
+    return f"{values[3]:.1f} and {values[6]:.1f}"
+
+
+@pytest.mark.parametrize(
+    ("name", "method", "k"), [("F2-stationary-k0", "fedswe_k0", 0), ("F2-stationary", "fedswe_km", 100)]
+)
+def test_the_pages_state_the_stationary_leads_of_the_seeds_that_did_not_diverge(name, method, k):
+    scores = stationary_scores()
+    leads = of_seeds_3_and_6(scores[method] - scores["fedau"])
+    claim = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == name)
     assert (outcome(claim), claim.n) == ("undecided", 3)
-    assert f"leads FedAU by {both} points, where the paper has {claim.published:.1f}" in unwrapped(FEDSWE)
-    assert f"FedAU is {by_seed['fedau'].mean() - published['fedau']:.1f} points above" in unwrapped(FEDSWE)
-    assert f"| {claim.published:.1f} | {both} in the two seeds |" in unwrapped(README)
-    lowered = by_seed.loc[[3, 6], "fedswe_k0"].mean() - by_seed["fedswe_k0"].mean()
+    assert f"{leads} points, where the paper has {claim.published:.1f}" in unwrapped(FEDSWE)
+    assert f"k = {k}: {claim.published:.1f}" in unwrapped(README)
+    assert f"k = {k}: {leads}" in unwrapped(README)
+    lowered = scores.loc[[3, 6], method].mean() - scores[method].mean()
     assert f"our recorded mean of three by {lowered:.0f}." in unwrapped(README)
+
+
+def test_the_stationary_accuracies_compare_with_the_published_ones_as_stated():
+    scores, published = stationary_scores(), stationary_scores("published").mean()
+    behind = of_seeds_3_and_6(scores["fedswe_k0"] - scores["fedswe_km"])
+    published_gain = published["fedswe_km"] - published["fedswe_k0"]
+    page = unwrapped(FEDSWE)
+    assert f"k = m is {behind} points behind k = 0, whereas the paper has it {published_gain:.1f} ahead" in page
+    assert f"FedAU is {scores['fedau'].mean() - published['fedau']:.1f} points above" in page
+    assert f"With {of_seeds_3_and_6(scores['fedswe_km'])} %, k = m is close to its published accuracy" in page
+    excess = scores.loc[[3, 6]].mean() - published
+    assert abs(excess["fedswe_km"]) < 0.5
+    assert excess.drop("fedswe_km").min() > 1
 
 
 def test_the_recorded_baselines_beside_the_batches_with_replacement_are_as_stated():
@@ -378,7 +401,7 @@ def test_the_sentences_on_claims_outside_the_tables_have_the_recorded_outcomes()
 def test_fedswes_cells_pass_calibration_as_stated(folder, name):
     cells = pd.read_csv(folder / "calibration.csv").query("experiment == @name")
     assert set(cells.loc[~cells["diverged"], "passed"]) == {True}
-    assert set(cells.loc[cells["diverged"], "method"]) <= {"fedswe_k0"}  # which is no baseline
+    assert set(cells.loc[cells["diverged"], "method"]) <= {"fedswe_k0", "fedswe_km"}  # which are no baselines
 
 
 def test_the_runs_with_more_nodes_agree_with_figure_6_as_stated():
