@@ -81,6 +81,15 @@ def test_a_diverged_run_does_not_stretch_the_axis():
     assert_nothing_is_cut_off_or_overlaps(figure, widths=(4.4,))
 
 
+def test_the_numbers_of_two_arrows_in_one_setting_do_not_overlap():
+    diverged = replace(OWN, scores={0: 71, 1: 10, 2: 72}, diverged_seeds=frozenset({1}))
+    variant = replace(diverged, scores={0: 69, 1: 10, 2: 70})
+    figure, _ = drawn_marks([diverged, variant, BASELINE])
+    figure.draw_without_rendering()
+    first, second = (text.get_window_extent() for text in figure.axes[0].texts)
+    assert not first.overlaps(second)
+
+
 def test_a_cell_that_diverges_with_every_seed_has_only_its_arrow():
     diverged = replace(OWN, scores={0: 10, 1: 10}, diverged_seeds=frozenset({0, 1}))
     figure, marks = drawn_marks([diverged])

@@ -23,6 +23,7 @@ from outagefl.study.display import counted
 TITLE = "Our accuracies against the published ones"
 WIDTH = 4.4  # inches, so that its text can be read on a phone
 LANE, GAP, FRAME = 0.03, 0.13, 0.27  # inches: a mark, the room between settings, and the title of a panel
+NUMBERED_LANE = 0.13  # inches: an arrow with its number
 NAME = 36  # characters in a line of a setting's name
 MARK: dict[str, Any] = {"linestyle": "", "markeredgecolor": "white", "markeredgewidth": 0.4, "clip_on": False}
 OWN: dict[str, Any] = MARK | {"marker": "o", "markersize": 5.5, "color": "#d55e00", "zorder": 4}
@@ -51,10 +52,10 @@ def draw(values: Sequence[ReproducedValue], papers: Mapping[str, str]) -> Figure
     shown = [value for value in values if value.study in papers]
     panels = {name: _by_setting(shown, study) for study, name in papers.items()}
     panels = {name: rows for name, rows in panels.items() if rows}
-    heights = [sum(map(_height, rows.values())) for rows in panels.values()]
+    reach = _reach(shown)
+    heights = [sum(_height(row, reach) for row in rows.values()) for rows in panels.values()]
     figure = Figure(figsize=(WIDTH, sum(heights) + FRAME * len(panels) + 0.7), layout="constrained")
     all_axes = figure.subplots(len(panels), sharex=True, squeeze=False, height_ratios=heights).flatten()
-    reach = _reach(shown)
     for axes, (name, rows) in zip(all_axes, panels.items(), strict=True):
         _draw_panel(axes, rows, reach)
         axes.set_title(literal(name), loc="left", fontweight="bold", pad=3)
@@ -76,8 +77,13 @@ def _by_setting(values: Sequence[ReproducedValue], study: str) -> Rows:
     return rows
 
 
-def _height(values: Sequence[ReproducedValue]) -> float:
-    return GAP + LANE * len(values)
+def _height(values: Sequence[ReproducedValue], reach: float) -> float:
+    return GAP + sum(_lane(value, reach) for value in values)
+
+
+def _lane(value: ReproducedValue, reach: float) -> float:
+    """Return the height that a value needs. One beyond the axis needs room for its number."""
+    return LANE if abs(value.difference) <= reach else NUMBERED_LANE
 
 
 def _reach(values: Sequence[ReproducedValue]) -> float:
@@ -94,10 +100,14 @@ def _draw_panel(axes: Axes, rows: Rows, reach: float) -> None:
     """Draw the rows from the top. Each mark has a lane of its own, so that equal values do not hide each other."""
     top, middles = 0.0, []
     for values in rows.values():
-        for lane, value in enumerate(values):
-            _draw_value(axes, value, top + GAP / 2 + LANE * (lane + 0.5), reach)
-        middles.append(top + _height(values) / 2)
-        top += _height(values)
+        lane_top = top + GAP / 2
+        for value in values:
+            lane = _lane(value, reach)
+            _draw_value(axes, value, lane_top + lane / 2, reach)
+            lane_top += lane
+        height = _height(values, reach)
+        middles.append(top + height / 2)
+        top += height
         axes.axhline(top, color="#cccccc", linewidth=0.6)
     axes.axvline(0, color="#222222", linewidth=1)
     axes.set_yticks(middles, [literal(setting, NAME) for setting in rows])
