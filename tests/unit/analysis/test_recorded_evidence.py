@@ -248,9 +248,11 @@ def test_the_pages_state_the_stationary_leads_of_the_seeds_that_did_not_diverge(
     leads = of_seeds_3_and_6(scores[method] - scores["fedau"])
     claim = next(each for each in from_table(read_claims(SHIPPED / "claims.csv")) if each.id == name)
     assert (outcome(claim), claim.n) == ("undecided", 3)
-    assert f"{leads} points, where the paper has {claim.published:.1f}" in unwrapped(FEDSWE)
-    assert f"k = {k}: {claim.published:.1f}" in unwrapped(README)
-    assert f"k = {k}: {leads}" in unwrapped(README)
+    assert f"leads FedAU by {leads} points, where the paper has {claim.published:.1f}" in unwrapped(FEDSWE)
+    row = next(line for line in README.read_text().splitlines() if line.startswith("| **[FedSWE]"))
+    published, ours = row.split(" | ")[3:5]
+    assert f"k = {k}: {claim.published:.1f}" in published
+    assert f"k = {k}: {leads}" in ours
     lowered = scores.loc[[3, 6], method].mean() - scores[method].mean()
     assert f"our recorded mean of three by {lowered:.0f}." in unwrapped(README)
 
